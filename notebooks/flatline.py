@@ -628,7 +628,8 @@ def overview(rows: Any) -> "pandas.DataFrame":  # noqa: F821
     settings = groupby(_judged(_rows(rows, NOTICED, ALARMS)), key=lambda row: row.get("cell", id(row)))
     rows = [min(states, key=rank) for _, states in settings]
     shown = {"cell", "chosen", "label", "detector", "state", "condition", *(name for _, name in _varied(rows)),
-             NOTICED, "mistakes", ALARMS, ALARMS + "_lo", ALARMS + "_hi", "messages_per_s", "worst_group"}
+             "detection_time_mean_s", NOTICED, "mistakes", ALARMS, ALARMS + "_lo", ALARMS + "_hi", "messages_per_s",
+             "worst_group"}
     if any(row.get("never_trusted_nodes") for row in rows):
         shown.add("never_trusted_nodes")
     return table([{name: value for name, value in row.items() if name in shown} for row in rows])

@@ -3,7 +3,27 @@
 #include <algorithm>
 #include <utility>
 
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/current.hpp"
+
 namespace flatline::conclusion {
+
+const Limit* unseen_miss(const Decision& d, const MeasuredSetting& setting) {
+  // A value between the listed ones was measured only in the state of the grid.
+  const bool is_between = !setting.is_listed && setting.cell >= 0;
+  if (setting.by_limit.empty() || is_met(setting) || setting.always_suspects || is_between)
+    return nullptr;
+  const Limit& limit = d.asked.limits[setting.judged.target];
+  return is_shown_limit(d.grid, limit) ? nullptr : &limit;
+}
+
+std::optional<std::string> deciding_state(const Decision& d) {
+  if (!d.chosen() || !d.asked.has_further_limits()) return std::nullopt;
+  const std::optional<Current> current = current_figures(d, d.grid);
+  const MeasuredSetting& setting = is_met(*d.chosen()) && current ? *current->worst : *d.chosen();
+  if (unseen_miss(d, setting) == nullptr) return std::nullopt;
+  return setting.by_limit[setting.judged.target].state();
+}
 
 Result<Grid> grid_of_state(const Decision& d, const std::string& state) {
   return read_grid(d.input, {}, state);

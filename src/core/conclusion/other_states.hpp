@@ -9,6 +9,13 @@
 
 namespace flatline::conclusion {
 
+/// A limit that the setting does not meet, although its `time` and `rate` cannot show that. Its
+/// figure is `by_limit[judged.target]`. Null if there is none.
+const Limit* unseen_miss(const Decision& decision, const MeasuredSetting& setting);
+
+/// The state of such a limit, if it decides: the choice misses it, or else the current setting.
+std::optional<std::string> deciding_state(const Decision& decision);
+
 // Each of these reads the table again, and fails as read_grid() does.
 
 /// The settings with the figures of this state, and without verdicts.

@@ -177,27 +177,6 @@ Pieces watch_pieces(const scenario::Scenario& scenario) {
   return out;
 }
 
-// The link of the first pair that is watched. For each key, the last rule that fits wins.
-world::LinkRule first_link(const scenario::Scenario& scenario) {
-  const std::size_t sender = scenario.push.first_watched();
-  const NodeId from = scenario.push.from[sender], to = scenario.push.monitors_of(sender).front();
-  world::LinkRule link = scenario.world.default_link;
-  link.from = {from};
-  link.to = {to};
-  for (const world::LinkRule& rule : scenario.world.links) {
-    const auto fits = [&](NodeId one, NodeId other) {
-      return (rule.from.empty() || std::ranges::contains(rule.from, one)) &&
-             (rule.to.empty() || std::ranges::contains(rule.to, other));
-    };
-    if (!fits(from, to) && !(rule.both_ways && fits(to, from))) continue;
-    if (rule.delay) link.delay = rule.delay;
-    if (rule.loss) link.loss = rule.loss;
-    if (rule.queue) link.queue = rule.queue;
-    if (rule.transport) link.transport = rule.transport;
-  }
-  return link;
-}
-
 Pieces loss_pieces(const world::Loss& loss) {
   if (!loss.bursts) return {"", format_percent(loss.probability)};
   const auto& bursts = *loss.bursts;
@@ -210,47 +189,61 @@ Pieces loss_pieces(const world::Loss& loss) {
   return out;
 }
 
-// Names the delays and losses of a few entries of "links".
-Pieces other_links(const scenario::Scenario& scenario, const world::LinkRule& first) {
-  constexpr std::size_t kMostEntries = 4;
+// What an entry of "links" changes.
+Pieces entry_pieces(const scenario::Scenario& scenario, const world::LinkRule& rule) {
   const auto who = [&](const std::vector<NodeId>& nodes) {
     return nodes.empty() ? "any node" : format_nodes(scenario, nodes);
   };
-  const auto loss = [](const world::LinkRule& link) {
-    return loss_pieces(link.loss.value_or(world::Loss{}));
-  };
-  Pieces out;
-  for (const world::LinkRule& rule : scenario.world.links) {
-    if (scenario.world.links.size() > kMostEntries || !rule.delay || rule.transport || rule.queue ||
-        (!rule.loss && loss(first) != loss(scenario.world.default_link)))
-      return {"; other links may differ"};
-    const double mean_s = random::compile(*rule.delay).value().mean_seconds();
-    append(out, rule.both_ways ? Pieces{". Between ", who(rule.from), " and ", who(rule.to),
-                                        ", a round trip takes about ", round_time(2 * mean_s)}
-                               : Pieces{". From ", who(rule.from), " to ", who(rule.to),
-                                        ", a message takes ", format_length(*rule.delay)});
-    if (rule.loss && loss(rule) != loss(first)) {
-      append(out, {", and the link loses "});
-      append(out, loss(rule));
-    }
+  std::vector<Pieces> changes;
+  if (rule.transport)
+    changes.push_back({"use ", rule.transport == world::Transport::tcp ? "TCP" : "UDP"});
+  if (rule.loss) append(changes.emplace_back(Pieces{"lose "}), loss_pieces(*rule.loss));
+  if (rule.delay && rule.both_ways)
+    changes.push_back({"have a round trip of about ",
+                       round_time(2 * random::compile(*rule.delay).value().mean_seconds())});
+  if (rule.delay && !rule.both_ways) changes.push_back({"take ", format_length(*rule.delay)});
+  if (rule.queue) changes.push_back({"have a queue"});
+  Pieces out{rule.both_ways ? ". Between " : ". From ", who(rule.from),
+             rule.both_ways ? " and " : " to ", who(rule.to), ", they "};
+  for (std::size_t c = 0; c < changes.size(); ++c) {
+    append(out, {c == 0 ? "" : c + 1 == changes.size() ? " and " : ", "});
+    append(out, changes[c]);
   }
-  if (loss(first) != loss(scenario.world.default_link)) append(out, {"; other links may differ"});
+  return changes.empty() ? Pieces() : out;
+}
+
+// Of many entries, those that lose most decide, and then the slowest.
+Pieces other_links(const scenario::Scenario& scenario) {
+  constexpr std::size_t kMostEntries = 4;
+  const std::vector<world::LinkRule>& all = scenario.world.links;
+  std::vector<std::pair<std::pair<double, double>, std::size_t>> ranked;
+  ranked.reserve(all.size());
+  for (const world::LinkRule& rule : all) {
+    const double loss = !rule.loss ? 0 : rule.loss->bursts ? 1 : rule.loss->probability;
+    const double delay_s = rule.delay ? random::compile(*rule.delay).value().mean_seconds() : 0;
+    ranked.push_back({{-loss, -delay_s}, ranked.size()});
+  }
+  std::ranges::sort(ranked);
+  ranked.resize(all.size() <= kMostEntries ? all.size() : kMostEntries - 1);
+  std::ranges::sort(ranked, {}, [](const auto& one) { return one.second; });
+  Pieces out;
+  for (const auto& [rank, entry] : ranked) append(out, entry_pieces(scenario, all[entry]));
+  if (ranked.size() < all.size())
+    append(out, {". ", std::to_string(all.size() - ranked.size()),
+                 " further entries of links are not listed here"});
   return out;
 }
 
 Pieces link_pieces(const scenario::Scenario& scenario) {
   const world::Model& model = scenario.world;
-  const world::LinkRule link = first_link(scenario);
-  Pieces out{model.links.empty()
-                 ? "Links use "
-                 : "The links differ. Those from " + format_nodes(scenario, link.from) + " to " +
-                       format_nodes(scenario, link.to) + " use ",
+  const world::LinkRule& link = model.default_link;
+  Pieces out{model.links.empty() ? "Links use " : "By default, links use ",
              link.transport == world::Transport::tcp ? "TCP" : "UDP", ", lose "};
   append(out, loss_pieces(link.loss.value_or(world::Loss{})));
   const auto delay = link.delay.value_or(random::Distribution::constant(world::kDefaultDelay));
   append(out, {" and take ", model.zones ? "as long as their zones need" : format_length(delay)});
   if (link.queue && link.queue->bytes_per_second > 0) append(out, {", behind a queue"});
-  if (!model.links.empty()) append(out, other_links(scenario, link));
+  append(out, other_links(scenario));
   append(out, {model.clocks.empty() ? "." : ". Clocks are not exact."});
   return out;
 }

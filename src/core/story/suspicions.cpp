@@ -1,6 +1,7 @@
 #include "story/suspicions.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "base/words.hpp"
 #include "report/text/text.hpp"
@@ -32,18 +33,38 @@ std::string cause_of(const sim::Suspicion& one) {
   return "false alarm: " + report::cause_in_words(name_of(one.cause));
 }
 
+using Ranked = std::vector<std::pair<std::size_t, StorySuspicion>>;
+
 // Each kind gives its first, then its second, and so on. So a noisy hour hides no later crash.
-std::vector<StorySuspicion> sample_of(const Retelling& retelling) {
-  std::vector<std::pair<std::size_t, StorySuspicion>> ranked;
-  for (auto [kind, own] : retelling.listed) {
-    std::ranges::sort(own, is_listed_before);
-    for (std::size_t i = 0; i < own.size(); ++i) ranked.emplace_back(i, own[i]);
-  }
+void take_in_turns(Ranked ranked, std::size_t most, std::vector<StorySuspicion>& out) {
   std::ranges::sort(ranked, [](const auto& a, const auto& b) {
     return a.first != b.first ? a.first < b.first : is_listed_before(a.second, b.second);
   });
-  std::vector<StorySuspicion> out(std::min(ranked.size(), kMostListed));
-  for (std::size_t i = 0; i < out.size(); ++i) out[i] = ranked[i].second;
+  for (std::size_t i = 0; i < std::min(most, ranked.size()); ++i) out.push_back(ranked[i].second);
+}
+
+// Those of scripted faults come first, because the user has written them to see what happens.
+std::vector<StorySuspicion> sample_of(const Retelling& retelling) {
+  constexpr std::size_t kKeptForOthers = kMostListed / 10;
+  std::set<SimInstant> scripted;
+  for (const auto& [incident, is_scripted] : retelling.incidents()) {
+    if (is_scripted) scripted.insert(incident.start);
+  }
+  Ranked asked_for, others;
+  for (auto [kind, own] : retelling.listed) {
+    std::ranges::sort(own, is_listed_before);
+    const std::size_t earlier_asked = asked_for.size(), earlier_others = others.size();
+    for (const StorySuspicion& one : own) {
+      if (scripted.contains(one.fault)) {
+        asked_for.emplace_back(asked_for.size() - earlier_asked, one);
+      } else {
+        others.emplace_back(others.size() - earlier_others, one);
+      }
+    }
+  }
+  std::vector<StorySuspicion> out;
+  take_in_turns(std::move(asked_for), kMostListed - std::min(others.size(), kKeptForOthers), out);
+  take_in_turns(std::move(others), kMostListed - out.size(), out);
   std::ranges::sort(out, is_listed_before);
   return out;
 }

@@ -2,6 +2,8 @@
 #include "story/words.hpp"
 
 #include <algorithm>
+#include <array>
+#include <set>
 
 #include "base/text.hpp"
 #include "base/units.hpp"
@@ -48,9 +50,19 @@ std::string format_parameter(const detect::Value& value) {
   return std::get<std::string>(value);
 }
 
+// How many zones there are, if these nodes are spread over all of them. Otherwise 0.
+std::size_t zones_spanned(const world::Model& model, const std::vector<NodeId>& nodes) {
+  std::set<std::int32_t> zones;
+  if (!model.zones) return 0;
+  for (const NodeId node : nodes)
+    zones.insert(node != kTheLeader ? model.zones->zone_of[node.value] : -1);
+  return !zones.contains(-1) && zones.size() == model.zones->count ? zones.size() : 0;
+}
+
 // Returns a name for each group or range of the nodes, or only their number if there are many.
 std::vector<std::string> node_names(const scenario::Scenario& scenario, std::vector<NodeId> nodes) {
   constexpr std::size_t kMostParts = 4;
+  constexpr std::array kNumbers{"no", "one", "two", "three", "four", "five", "six"};
   std::sort(nodes.begin(), nodes.end());
   nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
   const std::vector<world::NodeGroup>& groups = scenario.world.cluster.groups();
@@ -58,6 +70,8 @@ std::vector<std::string> node_names(const scenario::Scenario& scenario, std::vec
   if (!nodes.empty() && nodes.back() == kTheLeader) parts.emplace_back("the leader");
   const bool is_only =
       std::ranges::count_if(groups, [](const auto& one) { return one.count > 1; }) == 1;
+  std::vector<std::string> whole;  // the groups with all their nodes
+  double in_whole = 0;
   auto node = nodes.begin();
   for (std::uint32_t g = 0, first = 0; g < groups.size(); first += groups[g++].count) {
     std::vector<std::uint32_t> numbers;
@@ -66,8 +80,20 @@ std::vector<std::string> node_names(const scenario::Scenario& scenario, std::vec
     if (numbers.empty()) continue;
     const std::uint32_t in_fleet =
         scenario.node_sample ? scenario.node_sample->groups[g].count : groups[g].count;
+    if (numbers.size() == groups[g].count) {
+      whole.push_back(groups[g].name);
+      in_whole += in_fleet;
+    }
     for (std::string& part : format_members(groups[g], in_fleet, numbers, is_only))
       parts.push_back(std::move(part));
+  }
+  if (whole.size() == parts.size() && whole.size() > 1) {
+    const std::string all = readable_count(in_whole) + " nodes";
+    if (const std::size_t zones = zones_spanned(scenario.world, nodes); zones > 1)
+      return {all + " in " + (zones < kNumbers.size() ? kNumbers[zones] : std::to_string(zones)) +
+              " zones"};
+    if (whole.size() > kMostParts) return {all};
+    if (whole.size() > 2) return {all + " of " + joined(whole, " and ")};
   }
   if (parts.size() <= kMostParts) return parts;
   return {readable_count(static_cast<double>(nodes.size())) + " nodes"};

@@ -292,7 +292,9 @@ class PanelMaker {
           " Hollow marks had no mistake: they show the upper bound of the rate, and lie on the "
           "lower edge of the other panel.";
     if (has_curves_) out += " The lines of the mistake rate are measured between the points too.";
-    if (joins_best_) out += " Lines join the best settings of each detector.";
+    out += std::string(has_curves_ ? " Other lines" : " Lines") + " join " +
+           (joins_best_ ? "the best settings of each detector" : "points") +
+           " only where no step can lie between them.";
     if (is_thinned_) out += " Of many settings an even sample is drawn.";
     std::set<std::string> sources;
     for (const PaperPoint& point : all_.points) {

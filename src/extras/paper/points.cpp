@@ -292,7 +292,7 @@ class PointReader {
     if (!is_replay && was_swept(folder.manifest) && !folder.manifest.down_to &&
         out_.points.size() > first + 1 && !std::filesystem::exists(folder.path + "/report.html"))
       out_.remarks.push_back(folder.path +
-                             ": straight lines join the settings. flatline report measures the "
+                             ": only the listed settings are drawn. flatline report measures the "
                              "curves between them, if they share a simulation");
     if (!is_replay) add_scenario(folder, std::span(out_.points).subspan(first));
   }

@@ -70,7 +70,7 @@ class Proof(ProgramTest):
         text = flowing(self.succeed("run", "s.json", "--summary", *targets).out)
         self.assertIn("In the state first, it detects 99 % of crashes within 7.", text)
         self.assertIn("In the state majority, a healthy node is called dead", text)
-        self.assertRegex(text, r"In the state majority, the detection time is 8\.\d s, which is over the limit")
+        self.assertRegex(text, r"In the state majority, the detection time is 8\.\d s, and has no limit")
 
     def test_dead_after_runs_on_until_trust_returns(self):
         # The silence ends after 7.5 s of suspicion or so, and trust takes 4 s more.

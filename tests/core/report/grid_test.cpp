@@ -50,7 +50,7 @@ TEST_CASE("a setting without a false alarm lies in the strip, and only a dashed 
       ++hollow;
       CHECK(shape.points.front().y > strip_top);
     }
-    if (shape.role == ShapeRole::unbacked && shape.points.back().y > strip_top) ++dashed;
+    if (shape.role == ShapeRole::unbacked && shape.points.back().y >= strip_top) ++dashed;
     if (shape.role != ShapeRole::thin) continue;
     ++lines;
     for (const Pixel& point : shape.points) CHECK(point.y < strip_top);

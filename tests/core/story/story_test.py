@@ -81,6 +81,27 @@ class Story(ProgramTest):
         (row,) = json.loads(self.succeed("run", name, "--format", "json").out)
         self.assertEqual(sum(map(int, re.findall(r"false suspicions +(\d+)", told))), row["mistakes"])
 
+    def test_a_scripted_partition_keeps_its_pairs_among_many_other_alarms(self):
+        cut = {"partition": {"a": "worker", "b": "monitor", "at": "10m", "length": "30s"}}
+        noisy = small(nodes={"worker": 30, "far": 30, "monitor": 1}, link={"delay": "1ms"}, faults=[cut],
+                      watch={"push": {"from": ["worker", "far"], "to": "monitor", "interval": "1s"}},
+                      links=[{"from": "far", "to": "monitor", "loss": 0.05}],
+                      duration="2h", detectors=[{"fixed_timeout": {"timeout": "2500ms"}}])
+        self.succeed("timeline", self.write("s.json", noisy), "--out", "page")
+        page = (self.folder / "page/report.html").read_text()
+        self.assertIn("These are 400 of", page)
+        self.assertEqual(len(set(re.findall(r"<td>(worker/\d+)</td>.*false alarm: partitions", page))), 30)
+
+    def test_names_of_many_nodes_are_short_and_still_differ(self):
+        zones = ["database-replica-frankfurt", "b", "c"]
+        mesh = small(nodes=dict.fromkeys(zones, 2), watch={"all_to_all": {"members": zones, "interval": "1s"}},
+                     zones={"names": zones, "round_trips": [[1, 2, 2], [2, 1, 2], [2, 2, 1]]}, duration="10m",
+                     link={"loss": 0.001}, faults=[{"crash": {"node": "b/0", "at": "5m"}}])
+        told = self.succeed("timeline", self.write("s.json", mesh), "--out", "page").out
+        self.assertIn("6 nodes in three zones send", flowing(told))
+        page = (self.folder / "page/report.html").read_text()
+        self.assertEqual(set(re.findall(r">data[a-z]*…[a-z-]*furt/(\d)<", page)), {"0", "1"})
+
     def test_a_run_tells_the_story_first_and_recommends_nothing(self):
         name = self.write("s.json", EXACT)
         story = self.succeed("timeline", name).out

@@ -52,6 +52,14 @@ class Figure(ProgramTest):
             self.assertTrue(mean - 1.5 * (mean - low) <= float(row["formula_" + measure]) <= mean + 1.5 * (high - mean),
                             (measure, row))
 
+    def test_no_line_crosses_a_step_that_was_not_measured(self):
+        # A timeout that survives one more lost heartbeat has a tenth of the mistakes.
+        self.drawn(small(link={"delay": "1ms", "loss": 0.1}, duration="6h",
+                         sweep={"timeout": ["1.2s", "1.8s", "2.2s", "2.5s", "2.8s", "3.5s"]}))
+        lines = [line.get("points").split() for line in self.panels()[0].iter(f"{SVG}polyline")
+                 if line.get("stroke-width") == "0.5" and line.get("stroke") == "#000000"]
+        self.assertEqual([len(points) for points in lines], [2, 3])
+
     def test_an_estimated_bound_is_not_called_none_seen(self):
         scenario = small(sweep={"timeout": ["1500ms", "30s"]})
         for keys, legend, caption in (({}, "none seen", "Hollow marks had no mistake"),

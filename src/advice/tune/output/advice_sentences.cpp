@@ -408,8 +408,12 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
                              : "; this would make " + rates_.rough(*one.monthly.mean),
                          limit);
     case Basis::recording:
+      // In a short record, a small part of an alarm is a rate that matters.
       return fmt::format("False alarms in {}: {}. That is {}{}.", watched_text(),
-                         count_text(one.count->expected), rate, limit);
+                         is_hardly_any(one.count->expected) && one.monthly.mean > 0
+                             ? report::rounded(one.count->expected) + " on average"
+                             : count_text(one.count->expected),
+                         rate, limit);
     case Basis::alarms:
       break;
   }

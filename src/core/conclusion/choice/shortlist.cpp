@@ -149,6 +149,14 @@ bool names_unlisted(const Conclusion& c) {
   return c.unlisted() && (!is_proved(c.choice) || is_beyond_record(c.grid, c.asked, c.choice));
 }
 
+bool answers_between(const Conclusion& c) {
+  return names_unlisted(c) && !c.keeps_unlisted;
+}
+
+const std::optional<MeasuredSetting>& answered(const Conclusion& c) {
+  return answers_between(c) ? c.unlisted() : c.chosen();
+}
+
 Preference rule_of(const Decision& c) {
   const bool takes_longest = is_beyond_record(c.grid, c.asked, c.choice) &&
                              !std::ranges::all_of(c.asked.limits, &Limit::is_rate);

@@ -60,6 +60,12 @@ bool recommends(const Decision& decision);
 /// Whether the answer names a value that is not listed, in place of the choice.
 bool names_unlisted(const Conclusion& conclusion);
 
+/// Whether it does so, and keeps no current setting instead.
+bool answers_between(const Conclusion& conclusion);
+
+/// That value, or else Decision::chosen().
+const std::optional<MeasuredSetting>& answered(const Conclusion& conclusion);
+
 /// The rule that has chosen.
 Preference rule_of(const Decision& decision);
 

@@ -9,6 +9,7 @@
 
 #include "base/rates.hpp"
 #include "base/text.hpp"
+#include "conclusion/curves/joining.hpp"
 #include "conclusion/grid/system_sums.hpp"
 #include "results/counted_mark.hpp"
 #include "results/own_files.hpp"
@@ -46,7 +47,13 @@ std::vector<results::Cell> naming_cells(const Grid& grid, const MeasuredLine& li
 
 bool MeasuredLine::is_measured() const {
   constexpr std::size_t kDense = 40;
-  return points.size() >= kDense || !std::ranges::all_of(points, &MeasuredSetting::is_listed);
+  const auto spans_step = [](const MeasuredSetting& a, const MeasuredSetting& b) {
+    return !a.always_suspects && b.rate.has_mean() && a.rate.lo > b.rate.hi &&
+           !may_join(a.time.mean, a.rate.lo, b.time.mean, b.rate.hi);
+  };
+  return !std::ranges::all_of(points, &MeasuredSetting::is_listed) ||
+         (points.size() >= kDense &&
+          std::ranges::adjacent_find(points, spans_step) == points.end());
 }
 
 std::vector<MeasuredSetting> MeasuredLine::listed() const {
@@ -97,6 +104,7 @@ void add_points(const Grid& grid, const std::vector<MeasuredSetting>& more, Meas
     std::tie(point.is_listed, point.value, point.mean_s, point.p99_s, point.monthly) =
         std::tuple(false, found.value, found.mean_s, found.p99_s, found.monthly);
     point.node_rate.set(found.node_rate);
+    take_worst_groups(grid, {before, next == listed.end() ? before : *next}, point);
     point.time.set({point.p99_s + interpolated(listed, point.value, beyond_p99)});
     const double nodes = grid.is_of_cluster ? point.watched : 1;
     point.rate.set(scaled_by(own_rate(grid, point), kOnceAMonth * nodes));

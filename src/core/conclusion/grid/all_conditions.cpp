@@ -26,7 +26,7 @@ MeasuredSetting worse_of(const MeasuredSetting& a, const MeasuredSetting& b) {
     (out.*rate).hi = higher_end((a.*rate).hi, (b.*rate).hi);
   }
   for (std::size_t l = 0; l < out.by_limit.size(); ++l) {
-    const Figure &one = a.by_limit[l], &other = b.by_limit[l];
+    const LimitFigure &one = a.by_limit[l], &other = b.by_limit[l];
     out.by_limit[l] = std::fmax(other.mean, 0) > std::fmax(one.mean, 0) ? other : one;
     out.by_limit[l].hi = higher_end(one.hi, other.hi);
   }

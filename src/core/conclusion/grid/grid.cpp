@@ -5,35 +5,48 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
+#include "base/words.hpp"
 #include "conclusion/grid/grid_counter.hpp"
 #include "conclusion/grid/grid_roles.hpp"
 
 namespace flatline::conclusion {
 namespace {
 
-// `joint` stands between the detector and its values.
-std::string name_with(const char* joint, const Grid& grid, const MeasuredSetting& point) {
-  if (point.named) return point.named->name;
+struct SettingValues {
+  std::string text;
+  bool tell_detector = false;
+};
+
+SettingValues values_of(const Grid& grid, const MeasuredSetting& point) {
+  if (pulling_of(grid, point) != nullptr) return {counter_name(grid, point)};
   const GridDetector& detector = grid.detectors[point.detector];
-  if (pulling_of(grid, point) != nullptr)
-    return (grid.detectors.size() == 1 ? "" : detector.name + joint) + counter_name(grid, point);
   const bool is_only_phi = is_phi(detector) && std::ranges::count_if(grid.detectors, is_phi) == 1;
-  std::string out;
-  bool has_detector = false;
+  SettingValues out;
   for (const std::size_t p : detector.named) {
     const GridValue& value = grid.value_of(point, p);
     const std::string& name = grid.table.parameters[p].name;
     if (is_phi(detector) && name == "threshold") {
-      add_part(out, (is_only_phi ? "phi" : detector.name) + " " + exact_value(grid, p, value));
-      has_detector = true;
+      add_part(out.text, (is_only_phi ? "phi" : detector.name) + " " + exact_value(grid, p, value));
+      out.tell_detector = true;
     } else {
-      add_part(out, knob_name(grid, p, value));
-      has_detector = has_detector || (detector.name == "fixed_timeout" && name == "timeout");
+      add_part(out.text, knob_name(grid, p, value));
+      if (detector.name == "fixed_timeout" && name == "timeout") out.tell_detector = true;
     }
   }
-  if (out.empty()) return detector_said(detector);
-  return has_detector || grid.detectors.size() == 1 ? out : detector_said(detector) + joint + out;
+  return out;
+}
+
+// `joint` stands between the detector and its values.
+std::string name_with(const char* joint, const Grid& grid, const MeasuredSetting& point) {
+  if (point.named) return point.named->name;
+  const GridDetector& detector = grid.detectors[point.detector];
+  const SettingValues values = values_of(grid, point);
+  if (values.text.empty()) return detector_said(detector);
+  if (values.tell_detector || grid.detectors.size() == 1) return values.text;
+  return (pulling_of(grid, point) != nullptr ? detector.name : detector_said(detector)) + joint +
+         values.text;
 }
 
 }  // namespace
@@ -66,6 +79,21 @@ std::string setting_name(const Grid& grid, const MeasuredSetting& point) {
 
 std::string name_in_sentence(const Grid& grid, const MeasuredSetting& point) {
   return name_with(" with ", grid, point);
+}
+
+std::string values_name(const Grid& grid, const MeasuredSetting& point) {
+  return values_of(grid, point).text;
+}
+
+void take_worst_groups(const Grid& grid, const std::vector<MeasuredSetting>& neighbours,
+                       MeasuredSetting& point) {
+  std::set<std::string> groups;
+  for (const MeasuredSetting& one : neighbours) groups.insert(one.node_rate.group());
+  groups.erase("");
+  if (groups.empty()) return;
+  point.node_rate.scope = std::make_shared<const Figure::Scope>(
+      Figure::Scope{point.node_rate.state(), joined({groups.begin(), groups.end()}, " or ")});
+  if (!grid.is_of_cluster) point.rate.scope = point.node_rate.scope;
 }
 
 std::vector<double> numbers_of(const Grid& grid, const MeasuredSetting& point) {

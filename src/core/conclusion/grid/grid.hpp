@@ -58,7 +58,9 @@ struct Grid {
   /// Each Row::counted_because once. The first is empty.
   std::vector<std::string> reasons_to_count = {};
   std::string usual_state = {};  ///< What a limit without a state judges.
-  RatePeriod period = {};        ///< Of the limit on the rate. Sentences and tables use it.
+  /// There are two waits, or limits on several states. A figure then needs its state beside it.
+  bool names_states = false;
+  RatePeriod period = {};  ///< Of the limit on the rate. Sentences and tables use it.
   /// Limit::state of the limits that `time` and `rate` belong to.
   std::string state_of_time_limit = {}, state_of_rate_limit = {};
   /// By parameter: the unit in which names give its times. Others take the one that reads best.
@@ -95,6 +97,13 @@ std::string setting_name(const Grid& grid, const MeasuredSetting& point);
 
 /// setting_name() for use within a sentence.
 std::string name_in_sentence(const Grid& grid, const MeasuredSetting& point);
+
+/// setting_name() without the detector. Empty if no value varies. REQUIRES: it is listed.
+std::string values_name(const Grid& grid, const MeasuredSetting& point);
+
+/// Gives a setting between listed ones the worst groups of these, as it may have that of any.
+void take_worst_groups(const Grid& grid, const std::vector<MeasuredSetting>& neighbours,
+                       MeasuredSetting& point);
 
 /// The value of a setting in each column, or 0 if that is no number.
 std::vector<double> numbers_of(const Grid& grid, const MeasuredSetting& point);

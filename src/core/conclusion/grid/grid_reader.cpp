@@ -100,6 +100,13 @@ void hold_against(const Limit& limit, const Estimate& value, MeasuredSetting& po
   }
 }
 
+void take_main_cause(const std::vector<double>& shares, auto& out) {
+  const auto most = std::ranges::max_element(shares);
+  if (most == shares.end()) return;
+  out.cause = static_cast<std::uint16_t>(most - shares.begin());
+  out.cause_share = static_cast<float>(*most);
+}
+
 // Numbers the keys in the order of their first appearance.
 template <typename Key>
 std::uint32_t number_in(std::map<Key, std::uint32_t>& numbers, const Key& key) {
@@ -156,6 +163,7 @@ class GridReader {
     for (const auto& [names, id] : trips_) grid_.trips[id] = names;
     grid_.state = rate_state_.empty() ? usual : rate_state_;
     grid_.time_state = time_state_.empty() ? usual : time_state_;
+    grid_.names_states = could_mean_another_state();
     grid_.reasons_to_count.resize(reasons_.size());
     for (const auto& [reason, id] : reasons_) grid_.reasons_to_count[id] = reason;
     take_facts();
@@ -173,6 +181,15 @@ class GridReader {
   }
 
  private:
+  [[nodiscard]] bool could_mean_another_state() const {
+    std::set<std::string> judged;
+    for (const scenario::Target& target :
+         asked_.question ? asked_.question->targets : std::vector<scenario::Target>())
+      judged.insert(target.state.empty() ? grid_.usual_state : target.state);
+    return judged.size() > 1 || (std::ranges::contains(grid_.table.states, std::string("dead")) &&
+                                 (grid_.state == "suspected" || grid_.state == "dead"));
+  }
+
   void take_facts() {
     std::vector<results::Parameter>& parameters = grid_.table.parameters;
     const Facts& facts = grid_.facts = facts_for(input_, parameters);
@@ -213,8 +230,9 @@ class GridReader {
       hold_against(limit, figure, point);
       if (!asked_.has_further_limits()) continue;
       const bool is_of_nodes = at && limit.measure == results::Measure::alarms_of_node;
-      point.by_limit.push_back({limit.is_rate() ? per_second(figure, unit_of(limit)) : figure,
-                                at ? scope_of(rows[*at], is_of_nodes) : nullptr});
+      point.by_limit.push_back({{limit.is_rate() ? per_second(figure, unit_of(limit)) : figure,
+                                 at ? scope_of(rows[*at], is_of_nodes) : nullptr}});
+      if (at && limit.is_rate()) take_main_cause(rows[*at].cause_shares(), point.by_limit.back());
     }
     const results::Row& row = rows[rate_at.value_or(0)];
     point.never_trusts = row.never_trusts() || (time_at && rows[*time_at].never_trusts());
@@ -269,10 +287,7 @@ class GridReader {
     point.is_assumed = row.assumed;
     point.misses_crashes = row.of(results::Measure::missed).mean > 0;
     const std::vector<double> shares = row.cause_shares();
-    if (const auto most = std::max_element(shares.begin(), shares.end()); most != shares.end()) {
-      point.cause = static_cast<std::uint16_t>(most - shares.begin());
-      point.cause_share = static_cast<float>(*most);
-    }
+    take_main_cause(shares, point);
     for (std::size_t c = 0; c < std::min(shares.size(), point.cause_percents.size()); ++c)
       point.cause_percents[c] = static_cast<std::uint8_t>(std::lround(100 * shares[c]));
     has_missed_gray_ = has_missed_gray_ || row.of(results::Measure::gray_missed).mean > 0;

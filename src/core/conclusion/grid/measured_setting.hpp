@@ -33,6 +33,12 @@ struct Figure : Estimate {
   void set(const Estimate& numbers) { static_cast<Estimate&>(*this) = numbers; }
 };
 
+/// What one limit judges. A rate has its main cause, as in MeasuredSetting.
+struct LimitFigure : Figure {
+  float cause_share = 0;
+  std::uint16_t cause = 0;
+};
+
 /// What the grid cannot tell about a setting that it does not list.
 struct Unlisted {
   std::string name;
@@ -90,7 +96,7 @@ struct MeasuredSetting {
   bool has_two_holders = false, is_ruled_out = false;
   /// What each of Asked::limits judges, in seconds or per second. Empty if `time` and `rate` tell
   /// all.
-  std::vector<Figure> by_limit = {};
+  std::vector<LimitFigure> by_limit = {};
 
   LostTime lost = {};
 

@@ -269,6 +269,7 @@ MeasuredSetting setting_at(const Decision& d, const FoundValue& value) {
   if (!std::isnan(value.messages)) at.messages = value.messages;
   at.rate.set(value.rate);
   at.node_rate.set(value.rate);
+  take_worst_groups(d.grid, {settings.begin(), settings.end()}, at);
   if (!is_beyond_record(d.grid, d.asked, d.choice)) at.judged = {};
   // It waits longer than its neighbour, so it need not miss where that does.
   at.judged.verdict = std::min(at.judged.verdict, Verdict::beyond_evidence);
@@ -277,7 +278,7 @@ MeasuredSetting setting_at(const Decision& d, const FoundValue& value) {
   at.is_estimated = d.grid.is_estimated || (beside.rate.has_mean() && !at.rate.has_mean());
   // It was measured only in the state of the curves.
   for (const auto& [figure, limit] : std::views::zip(at.by_limit, d.asked.limits))
-    figure = is_shown_limit(d.grid, limit) ? (limit.is_rate() ? at.rate : at.time) : Figure{};
+    figure = {is_shown_limit(d.grid, limit) ? (limit.is_rate() ? at.rate : at.time) : Figure{}};
   return at;
 }
 

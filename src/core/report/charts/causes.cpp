@@ -9,6 +9,7 @@
 #include "report/html/page.hpp"
 #include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/scope_words.hpp"
 #include "report/text/text.hpp"
 
 namespace flatline::report {
@@ -49,6 +50,13 @@ std::vector<std::size_t> causes_by_share(const std::vector<std::vector<double>>&
   return order;
 }
 
+// The shares are those of all nodes, so the rate of the worst group would not belong to them.
+std::string rate_of_bar(const Grid& grid, const MeasuredSetting& point) {
+  const std::string state = state_lead(grid, point.rate);
+  if (point.rate.group().empty()) return state + rate_figure(grid.period, point.rate);
+  return state + rate_figure(grid.period, {point.average}) + " for an average node";
+}
+
 // Each bar has its whole name above it, in as many lines as that takes.
 Svg draw_causes(const Grid& grid, const std::vector<CausesOf>& bars, const Chart& chart,
                 double width) {
@@ -73,7 +81,7 @@ Svg draw_causes(const Grid& grid, const std::vector<CausesOf>& bars, const Chart
         setting_name(grid, bar.point) + (condition.empty() ? "" : ", with " + condition);
     y += 10;
     for (const std::string& line :
-         label_lines(name + ": " + rate_figure(grid.period, bar.point.rate), width - 2 * kEdge))
+         label_lines(name + ": " + rate_of_bar(grid, bar.point), width - 2 * kEdge))
       svg.text({kEdge, y += kLine}, line, "entry");
     y += 5;
     double x = kEdge;

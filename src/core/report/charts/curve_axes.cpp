@@ -72,13 +72,12 @@ void add_time_axis(Scene& scene, const Curves& curves, const PanelFrames& frames
   scene.shapes.push_back(
       {ShapeRole::axis,
        {{plot.left, plot.top}, {plot.left, plot.bottom}, {plot.right, plot.bottom}}});
-  scene.height = strip.bottom + 2 * kAxisLine + 3;
+  scene.height = strip.bottom + kTimeAxisHeight;
   scene.labels.push_back({LabelRole::tick,
-                          {(plot.left + plot.right) / 2, scene.height},
+                          {(plot.left + plot.right) / 2, scene.height - 6},
                           capitalised(time_heading(*curves.grid, " ")) +
-                              (curves.names_states ? ", state " + curves.grid->time_state : ""),
+                              curves.scope_of(&MeasuredSetting::time).heading(),
                           Anchor::middle});
-  scene.height += 6;
 }
 
 }  // namespace

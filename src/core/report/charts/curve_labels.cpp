@@ -1,9 +1,16 @@
 // Labels the few marks of a panel that the answer speaks of.
 #include <algorithm>
+#include <array>
 
 #include "report/charts/curves.hpp"
 
 namespace flatline::report {
+namespace {
+
+// A short label near its mark is better than a long one far away.
+constexpr std::array kReaches{80.0, 200.0};
+
+}  // namespace
 
 // A line leads from the point up to its label, which takes the highest free place.
 void label_survivor(Scene& scene, LabelPlacer& placer, const Frame& plot, PointLabel mark) {
@@ -26,20 +33,23 @@ void label_survivor(Scene& scene, LabelPlacer& placer, const Frame& plot, PointL
 void label_choice(Scene& scene, LabelPlacer& placer, PointLabel mark, const std::string& word,
                   const std::string& value) {
   const std::string lead = word.empty() ? "" : word + ": ";
-  for (const std::string& text : {lead + mark.label.text, lead + value, word, value}) {
-    mark.label.text = text;
-    if (!text.empty() && !text.ends_with(' ') && add_tag(scene, placer, mark)) return;
+  const std::string whole = lead + mark.label.text;
+  for (const double furthest : kReaches) {
+    for (const std::string& text : {whole, lead + value, word, value}) {
+      mark.label.text = text;
+      if (!text.empty() && !text.ends_with(' ') && add_tag(scene, placer, mark, furthest)) return;
+    }
   }
 }
 
 void label_current(Scene& scene, LabelPlacer& placer, PointLabel mark) {
-  constexpr double kNearest = 14, kFurthest = 150;
-  const std::string whole = "current: " + mark.label.text;
-  for (const bool may_cover_lines : {false, true}) {
-    for (const std::string& text : {whole, std::string("current")}) {
+  constexpr double kNearest = 14;
+  const std::string brief = "current",
+                    whole = brief + (mark.label.text.empty() ? "" : ": ") + mark.label.text;
+  for (const double furthest : kReaches) {
+    for (const std::string& text : {whole, brief}) {
       mark.label.text = text;
-      const auto placed = placer.with_leader(mark.at, mark.radius, mark.label, kNearest, kFurthest,
-                                             may_cover_lines);
+      const auto placed = placer.with_leader(mark.at, mark.radius, mark.label, kNearest, furthest);
       if (!placed) continue;
       scene.shapes.push_back({ShapeRole::pointer, {placed->from, placed->to}});
       return scene.labels.push_back(placed->label);

@@ -7,6 +7,7 @@
 
 #include "base/rates.hpp"
 #include "conclusion/curves/lines.hpp"
+#include "conclusion/grid/grid_roles.hpp"
 #include "report/charts/curve_paths.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/label_placer.hpp"
@@ -41,10 +42,13 @@ class PanelPainter {
     wanted_ = add_axes(scene_, curves_, panel_, {plot_, strip_, is_narrow()});
     for (const ShownLine& line : panel_.lines) add_points(line);
     if (curves_.has_bands) curves_.reach > 0 ? add_backed_band() : add_intervals();
-    add_reach();
     for (const ShownLine& line : panel_.lines) add_curve(line);
     add_marks();
+    add_reach();
     label_answer();
+    // Another label at the top of the strip would read as that of a mark in it.
+    if (strip_.bottom > strip_.top)
+      placer_.add_box({strip_.left, plot_.bottom + 2, strip_.right, first_row_ - 3});
     if (!has_legend && !name_points()) return std::nullopt;
     label_bests();
     label_values();
@@ -81,7 +85,9 @@ class PanelPainter {
     for (const std::string& line : label_lines(panel_.title, width_ - 2, LabelRole::title))
       scene_.labels.push_back({LabelRole::title, {1, (y += kTitleLine) - 3}, line});
     std::string name = capitalised(alarm_word(grid_)) + "s of " + rate_unit(grid_);
-    if (curves_.names_states) name += ", state " + grid_.state;
+    name += curves_.scope_of(&MeasuredSetting::rate).heading();
+    if (curves_.worst_cases && grid_.conditions.size() > 1)
+      name += ", worst of all " + condition_word(grid_) + "s";
     if (grid_.is_estimated) name += only_counted(grid_) > 0 ? " (some estimated)" : " (estimated)";
     if (panel_.detector) name += ", by " + grid_.table.parameters[dial_of(grid_, panel_)].name;
     for (const std::string& line : label_lines(name, width_ - 2))
@@ -108,14 +114,21 @@ class PanelPainter {
     constexpr double kBelowPlot = 70, kLowestPlot = 220;  // the strip's note, and the times
     const double room = curves_.most_height - kBelowPlot - kStripRow * static_cast<double>(rows);
     plot_.bottom = std::clamp(room, top + kLowestPlot, plot_.bottom);
-    strip_ = {left, plot_.bottom, plot_.right, plot_.bottom};
-    if (rows > 0) {
-      strip_.top += kAboveStrip;
-      first_row_ = strip_.top + kTextLine * static_cast<double>(note_lines) + 4;
-      strip_.bottom = first_row_ + kStripRow * static_cast<double>(rows) + 4;
-    }
+    const double notes = kTextLine * static_cast<double>(note_lines) + 4;
+    const double strip =
+        rows > 0 ? kAboveStrip + notes + kStripRow * static_cast<double>(rows) + 4 : 0;
+    if (curves_.height)
+      plot_.bottom = std::max(top + kLowestPlot, *curves_.height - kTimeAxisHeight - strip);
+    strip_ = {left, plot_.bottom + (rows > 0 ? kAboveStrip : 0), plot_.right, plot_.bottom + strip};
+    first_row_ = strip_.top + notes;
     placer_ = LabelPlacer({plot_.left + 1, plot_.top - 4, plot_.right, strip_.bottom});
-    if (rows > 0) placer_.add_box({plot_.left, plot_.bottom + 2, plot_.right, first_row_ - 3});
+    for (const std::string& note : strip_note(curves_, panel_, plot_))
+      note_right_ = std::max(note_right_, plot_.left + label_width(note) + 8);
+    if (rows > 0) {
+      placer_.add_box({plot_.left, plot_.bottom + 2, note_right_, first_row_ - 3});
+      placer_.add_line({{plot_.left, plot_.bottom + kAboveStrip / 2},
+                        {plot_.right, plot_.bottom + kAboveStrip / 2}});
+    }
   }
 
   // On a dense line, only points that are some way apart get a mark and a label.
@@ -125,7 +138,7 @@ class PanelPainter {
     std::vector<Placed> own;
     double length = 0;
     for (const MeasuredSetting* point : line.points) {
-      if (!curves_.is_drawn(*point)) continue;
+      if (!curves_.is_drawn(*point) || curves_.is_above(*point)) continue;
       const Pixel at{paths_.across().at(point->time.mean),
                      curves_.is_below(*point) ? strip_y : upright().at(point->rate.mean)};
       if (!own.empty()) length += std::fabs(at.x - own.back().at.x);
@@ -208,10 +221,18 @@ class PanelPainter {
     const double y = reach_y();
     if (y < plot_.top || y > plot_.bottom - kTextLine) return;
     scene_.shapes.push_back({ShapeRole::axis, {{plot_.left, y}, {plot_.right, y}}});
-    const SceneLabel label{
-        LabelRole::tick, {plot_.right - 2, y + 14}, "too rare for the record", Anchor::end};
-    placer_.add_box(box_of(label));
+    for (const auto& [x, anchor] :
+         {std::pair(plot_.right - 2, Anchor::end), {plot_.left + 5, Anchor::start}}) {
+      if (add_if_free({LabelRole::tick, {x, y + 14}, "too rare for the record", anchor})) return;
+    }
+  }
+
+  bool add_if_free(const SceneLabel& label) {
+    const Frame box = box_of(label);
+    if (!placer_.is_free(box) || placer_.lines_through(box) > 0) return false;
+    placer_.add_box(box);
     scene_.labels.push_back(label);
+    return true;
   }
 
   // Dashes lead from the end of a line to its next setting, which has only a bound.
@@ -222,9 +243,14 @@ class PanelPainter {
       if (!curves_.is_below(*one.point)) {
         if (is_later && !std::ranges::contains(line.apart, one.point)) end = one.at;
       } else if (end && is_later) {
-        // The last piece is upright, so that it crosses no label of the strip.
         const Pixel corner{one.at.x, strip_.top};
-        scene_.shapes.push_back({ShapeRole::unbacked, {*end, corner, one.at}, line.series});
+        scene_.shapes.push_back({ShapeRole::unbacked, {*end, corner}, line.series});
+        placer_.add_line({*end, corner});
+        // The dashes go on only where they cross neither the note nor another row of the strip.
+        if (corner.x > note_right_ && one.at.y < first_row_ + kStripRow) {
+          scene_.shapes.back().points.push_back(one.at);
+          placer_.add_line({corner, one.at});
+        }
         return;
       }
     }
@@ -234,11 +260,13 @@ class PanelPainter {
   void add_stops(const ShownLine& line, const std::vector<Placed>& listed) {
     std::vector<std::pair<Pixel, std::string>> all;
     all.reserve(listed.size() + line.curve.size());
-    for (const Placed& one : listed) all.emplace_back(one.at, point_tip(grid_, *one.point));
+    for (const Placed& one : listed) all.emplace_back(one.at, point_tip(curves_, *one.point));
     for (const MeasuredSetting& point : line.curve) {
-      if (point.is_listed || !curves_.is_drawn(point) || curves_.is_below(point)) continue;
+      if (point.is_listed || !curves_.is_drawn(point) || curves_.is_below(point) ||
+          curves_.is_above(point))
+        continue;
       all.emplace_back(Pixel{paths_.across().at(point.time.mean), upright().at(point.rate.mean)},
-                       point_tip(grid_, point, unlisted_name(grid_, point)));
+                       point_tip(curves_, point, unlisted_name(grid_, point)));
     }
     if (all.empty()) return;
     std::ranges::stable_sort(all, {}, [](const auto& one) { return one.first.x; });
@@ -296,7 +324,7 @@ class PanelPainter {
                                                               : ShapeRole::mark;
         // Specks in the strip would leave no room for labels.
         if (!is_marked && curves_.is_below(*one.point)) continue;
-        scene_.shapes.push_back({role, {one.at}, one.line->series, point_tip(grid_, *one.point)});
+        scene_.shapes.push_back({role, {one.at}, one.line->series, point_tip(curves_, *one.point)});
         const double radius = has_ring(one) ? kRingRadius + 1
                               : is_marked   ? kMarkRadius
                                             : kSpeckRadius;
@@ -318,7 +346,7 @@ class PanelPainter {
     const MeasuredSetting* const current = curves_.current_in(panel_);
     if (current == nullptr) return std::nullopt;
     for (const Placed& one : points_) {
-      if (one.point->cell == current->cell) return one.at;
+      if (is_same_row(*one.point, *current)) return one.at;
     }
     const double x = paths_.across().at(std::max(current->time.mean, curves_.time_lo));
     const double y = current->always_suspects     ? plot_.top
@@ -328,10 +356,18 @@ class PanelPainter {
                  std::max(y, plot_.top + kDiamondRadius)};
   }
 
+  // Where each line is a detector or a protocol, the legend has named it.
+  [[nodiscard]] std::string name_on_front(const MeasuredSetting& point) const {
+    if (curves_.palette != Palette::detectors) return setting_name(grid_, point);
+    const std::optional<std::size_t> dial = grid_.detectors[point.detector].dial;
+    if (!dial) return point.is_listed ? values_name(grid_, point) : "";
+    return knob_name(grid_, *dial, value_in(grid_, point, *dial));
+  }
+
   void label_answer() {
     const MeasuredSetting* const current = curves_.current_in(panel_);
     const bool stays =
-        current != nullptr && panel_.choice != nullptr && current->cell == panel_.choice->cell;
+        current != nullptr && panel_.choice != nullptr && is_same_row(*current, *panel_.choice);
     const std::optional<Pixel> diamond = stays ? std::nullopt : place_of_current();
     if (diamond) placer_.add_mark(*diamond, kDiamondRadius + 1, true);
     for (const Placed& one : points_) {
@@ -342,7 +378,7 @@ class PanelPainter {
                                 (panel_.detector ? value + " " : "") + "survives one-off faults"));
       if (has_ring(one)) scene_.shapes.push_back({ShapeRole::ring, {one.at}});
       if (one.point != panel_.choice || !(panel_.detector || panel_.has_fronts)) continue;
-      const std::string whole = panel_.has_fronts        ? setting_name(grid_, *one.point)
+      const std::string whole = panel_.has_fronts        ? name_on_front(*one.point)
                                 : one.line->name.empty() ? value
                                                          : value + ", " + one.line->name;
       label_choice(scene_, placer_, label_of(one, LabelRole::choice, whole),
@@ -350,7 +386,7 @@ class PanelPainter {
     }
     if (!diamond) return;
     const std::string& name = curves_.current->name;
-    const std::string tip = point_tip(grid_, *current, name);
+    const std::string tip = point_tip(curves_, *current, name);
     scene_.shapes.push_back({ShapeRole::current, {*diamond}, 0, tip});
     const bool is_worst = panel_.has_fronts && grid_.conditions.size() > 1;
     if (curves_.has_stops)
@@ -359,19 +395,20 @@ class PanelPainter {
                                -1,
                                is_worst ? "current, at its worst" : "current",
                                {tip}});
-    label_current(
-        scene_, placer_,
-        {*diamond,
-         kDiamondRadius + 1,
-         false,
-         {LabelRole::current, {}, name + (current->always_suspects ? " (off the chart)" : "")}});
+    label_current(scene_, placer_,
+                  {*diamond,
+                   kDiamondRadius + 1,
+                   false,
+                   {LabelRole::current,
+                    {},
+                    (panel_.has_fronts ? name_on_front(*current) : name) +
+                        (current->always_suspects ? " (off the chart)" : "")}});
   }
 
   void label_bests() {
     for (const Placed& one : points_) {
       if (one.point != one.line->best || one.point == panel_.choice) continue;
-      for (const std::string& text :
-           {setting_name(grid_, *one.point), dial_label(grid_, *one.point)}) {
+      for (const std::string& text : {name_on_front(*one.point), dial_label(grid_, *one.point)}) {
         if (text.empty() ||
             add_point_labels(scene_, placer_, {label_of(one, LabelRole::line_name, text)}))
           break;
@@ -392,9 +429,11 @@ class PanelPainter {
   // first. At equal height, the fastest come first.
   void label_values() {
     if (!panel_.detector && curves_.palette != Palette::detectors) return;
+    const MeasuredSetting* const current = panel_.has_fronts ? curves_.current_in(panel_) : nullptr;
     std::vector<PointLabel> labels;
     for (const Placed& one : points_) {
-      if (one.is_marked && one.point != panel_.choice && one.point != one.line->best)
+      if (one.is_marked && one.point != panel_.choice && one.point != one.line->best &&
+          (current == nullptr || !is_same_row(*one.point, *current)))
         labels.push_back(label_of(one, LabelRole::value, dial_label(grid_, *one.point)));
     }
     std::stable_sort(labels.begin(), labels.end(), [](const PointLabel& a, const PointLabel& b) {
@@ -407,11 +446,7 @@ class PanelPainter {
     if (curves_.wanted.empty()) return;
     for (double y = wanted_.bottom - 5; y - 12 >= wanted_.top; y -= kTextLine) {
       const SceneLabel label{LabelRole::wanted, {wanted_.left + 5, y}, curves_.wanted};
-      const Frame box = box_of(label);
-      if (box.right > wanted_.right + 12 || !placer_.is_free(box) || placer_.lines_through(box) > 0)
-        continue;
-      scene_.labels.push_back(label);
-      return;
+      if (box_of(label).right <= wanted_.right + 12 && add_if_free(label)) return;
     }
   }
 
@@ -427,7 +462,7 @@ class PanelPainter {
   double width_;
   Frame plot_{}, strip_{}, wanted_{};
   CurvePaths paths_{curves_, plot_};
-  double first_row_ = 0;  // of the strip: its top
+  double first_row_ = 0, note_right_ = 0;  // of the strip: the top of that row, and the note's end
   int strip_rows_ = 0;
   std::vector<Placed> points_;
   LabelPlacer placer_{Frame{}};

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "conclusion/curves/joining.hpp"
 #include "report/charts/curves.hpp"
 
 namespace flatline::report {
@@ -31,6 +32,7 @@ class CurvePaths {
       if (std::ranges::contains(line.apart, point)) continue;
       if (curves_.is_drawn(*point) &&
           (point->rate.has_mean() || (!line.curve.empty() && point->rate.hi < curves_.rate_lo))) {
+        if (!runs.back().empty() && is_gap(line, *runs.back().back(), *point)) runs.emplace_back();
         runs.back().push_back(point);
       } else if (!runs.back().empty()) {
         runs.emplace_back();
@@ -40,8 +42,8 @@ class CurvePaths {
     return runs;
   }
 
-  // The path through the rates of a run. Where the rates fall below the axis, the path follows the
-  // axis if `follows_axis` is set, and is interrupted otherwise.
+  // The path through the rates of a run. Where the rates leave the plot, the path follows its
+  // edge if `follows_axis` is set, and is interrupted otherwise.
   template <typename RateOf>
   std::vector<std::vector<Pixel>> paths_of(const std::vector<const MeasuredSetting*>& run,
                                            bool follows_axis, RateOf rate_of) const {
@@ -49,17 +51,23 @@ class CurvePaths {
     std::vector<std::vector<Pixel>> paths(1);
     std::optional<Pixel> before;
     for (const MeasuredSetting* point : run) {
-      constexpr double kFarBelow = 1e-3;
+      constexpr double kFarBelow = 1e-3, kFarAbove = 1e30;
       const double share = std::max(kFarBelow, rate_of(*point) / curves_.rate_lo);
       const Pixel at{across().at(point->time.mean),
-                     std::max(plot_.top, plot_.bottom + per_log * std::log(share))};
-      const bool is_below = at.y > plot_.bottom;
+                     plot_.bottom + per_log * std::log(std::min(share, kFarAbove))};
+      const bool is_below = at.y > plot_.bottom, is_above = at.y < plot_.top;
+      if (before && is_above != (before->y < plot_.top)) {
+        const double part = (plot_.top - before->y) / (at.y - before->y);
+        if (!is_above && !follows_axis) paths.emplace_back();
+        paths.back().push_back({before->x + part * (at.x - before->x), plot_.top});
+      }
       if (before && is_below != (before->y > plot_.bottom)) {
         const double part = (plot_.bottom - before->y) / (at.y - before->y);
         if (!is_below && !follows_axis) paths.emplace_back();
         paths.back().push_back({before->x + part * (at.x - before->x), plot_.bottom});
       }
-      if (!is_below || follows_axis) paths.back().push_back({at.x, std::min(at.y, plot_.bottom)});
+      if ((!is_below && !is_above) || follows_axis)
+        paths.back().push_back({at.x, std::clamp(at.y, plot_.top, plot_.bottom)});
       before = at;
     }
     return paths;
@@ -90,6 +98,13 @@ class CurvePaths {
   }
 
  private:
+  // A page says that a thin line only joins marks. A figure for print travels without that note.
+  [[nodiscard]] bool is_gap(const ShownLine& line, const MeasuredSetting& a,
+                            const MeasuredSetting& b) const {
+    return curves_.is_for_print && line.curve.empty() &&
+           !conclusion::may_join(a.time.mean, a.rate.mean, b.time.mean, b.rate.mean);
+  }
+
   const Curves& curves_;
   const Frame& plot_;
 };

@@ -13,8 +13,20 @@
 namespace flatline::report {
 namespace {
 
-/// The caption's last sentence, which counts what the chart leaves out. It is empty if nothing is.
-std::string what_is_not_drawn(const Curves& curves) {
+// A sentence that counts what the chart leaves out. It is empty if nothing is.
+class LeftOut {
+ public:
+  LeftOut& add(std::size_t count, const char* thing, const std::string& which = "") {
+    if (count > 0) text_ += (text_.empty() ? " Not drawn: " : "; ") + plural(count, thing) + which;
+    return *this;
+  }
+  [[nodiscard]] std::string text() const { return text_ + (text_.empty() ? "" : "."); }
+
+ private:
+  std::string text_;
+};
+
+std::string lines_left_out(const Curves& curves) {
   const Grid& grid = *curves.grid;
   std::size_t hidden_lines = 0;
   std::vector<bool> has_condition(grid.conditions.size(),
@@ -24,31 +36,37 @@ std::string what_is_not_drawn(const Curves& curves) {
     hidden_lines += panel.hidden_lines;
     has_condition[panel.condition] = true;
   }
-  std::string left_out;
-  const auto add = [&](std::size_t count, const char* thing, const std::string& which) {
-    if (count > 0)
-      left_out += (left_out.empty() ? " Not drawn: " : "; ") + plural(count, thing) + which;
-  };
-  add(static_cast<std::size_t>(std::count(has_condition.begin(), has_condition.end(), false)),
-      "further condition", "");
-  add(curves.hidden_panels, "further panel", "");
-  add(hidden_lines, "further line", "");
-  add(curves.slow, "slower setting", " of the strip");
-  add(curves.always_suspecting, "setting",
-      " with a " + alarm_word(grid) + " at more than one heartbeat in ten, or most of the time");
-  add(curves.untimed, "setting", " without a detection time or a rate");
-  return left_out + (left_out.empty() ? "" : ".");
+  return LeftOut()
+      .add(static_cast<std::size_t>(std::count(has_condition.begin(), has_condition.end(), false)),
+           "further condition")
+      .add(curves.hidden_panels, "further panel")
+      .add(hidden_lines, "further line")
+      .text();
+}
+
+std::string settings_left_out(const Curves& curves) {
+  return LeftOut()
+      .add(curves.slow, "slower setting", " of the strip")
+      .add(curves.always_suspecting, "setting",
+           " with a " + alarm_word(*curves.grid) +
+               " at more than one heartbeat in ten, or most of the time")
+      .add(curves.untimed, "setting", " without a detection time or a rate")
+      .text();
 }
 
 }  // namespace
 
-std::string point_tip(const Grid& grid, const MeasuredSetting& point, const std::string& name) {
+std::string point_tip(const Curves& curves, const MeasuredSetting& point, const std::string& name) {
+  const Grid& grid = *curves.grid;
   const bool is_seen = point.rate.has_mean() || point.is_estimated;
-  return (name.empty() ? setting_name(grid, point) : name) + "\n" +
-         time_words(grid, time_cell(point)) + "\na " + alarm_word(grid) + " " +
-         rate_phrase(grid.period, point.rate) + (is_seen ? "" : " (none seen)") +
+  const std::string miss = unseen_miss_sentence(*curves.answer, point);
+  return (name.empty() ? setting_name(grid, point) : name) + "\n" + scope_lead(grid, point.time) +
+         time_words(grid, time_cell(point)) + "\n" + scope_lead(grid, point.rate) + "a " +
+         alarm_word(grid) + " " + rate_phrase(grid.period, point.rate) +
+         (is_seen ? "" : " (none seen)") +
          (is_seen && point.counted_because != 0 ? ", only counted" : "") +
-         (point.messages > 0 ? "\n" + messages_cell(point) + " messages a second" : "");
+         (point.messages > 0 ? "\n" + messages_cell(point) + " messages a second" : "") +
+         (miss.empty() ? "" : "\n" + miss);
 }
 
 std::string unlisted_name(const Grid& grid, const MeasuredSetting& point) {
@@ -64,7 +82,7 @@ std::string dial_label(const Grid& grid, const MeasuredSetting& point) {
   if (!detector.dial) return "";
   const bool is_threshold = grid.table.parameters[*detector.dial].name == "threshold";
   return (is_threshold && detector.kind.starts_with("phi_") ? "\u03c6 " : "") +
-         grid.value_of(point, *detector.dial).said;
+         value_in(grid, point, *detector.dial).said;
 }
 
 std::string curves_heading(const Grid& grid) {
@@ -75,7 +93,9 @@ std::string curves_heading(const Grid& grid) {
 
 std::string curves_caption(const Curves& curves) {
   const Grid& grid = *curves.grid;
-  std::string out = "Each mark is a setting, and lower and further left is better.";
+  // A page folds all but the first sentences away.
+  std::string out =
+      "Each mark is a setting, and lower and further left is better." + lines_left_out(curves);
   const auto is_measured = [](const ShownPanel& panel) {
     return std::ranges::any_of(panel.lines, [](const auto& line) { return !line.curve.empty(); });
   };
@@ -89,12 +109,12 @@ std::string curves_caption(const Curves& curves) {
                                       : " The ring marks the " + curves.choice_word + " setting.";
   const auto has_diamond = [&](const ShownPanel& panel) {
     const MeasuredSetting* const current = curves.current_in(panel);
-    return current != nullptr && (panel.choice == nullptr || panel.choice->cell != current->cell);
+    return current != nullptr && (panel.choice == nullptr || !is_same_row(*panel.choice, *current));
   };
   if (std::ranges::any_of(curves.panels, has_diamond))
     out += " The diamond is the current setting.";
   if (curves.is_asked)
-    out += curves.names_states && !has_two_states(grid)
+    out += curves.has_other_limits
                ? " The shaded corner holds the limits of the state " + grid.state +
                      " alone, so a setting in it may miss those of another state."
                : " The shaded corner holds your limits.";
@@ -102,6 +122,10 @@ std::string curves_caption(const Curves& curves) {
     out +=
         " A line is solid as far as the record backs it, and dashed where only the fitted model "
         "does.";
+  } else if (has_lines(grid) && curves.is_for_print) {
+    out +=
+        " A thin line joins only marks that are near each other, and no measurement backs a dashed "
+        "one.";
   } else if (has_lines(grid)) {
     out += " A thin line only joins marks, and no measurement backs a dashed one.";
   }
@@ -138,10 +162,7 @@ std::string curves_caption(const Curves& curves) {
             : grid.state == "all"    ? "all of its monitors mark it dead"
                                      : state_in_words(grid.state)) +
            ".";
-  if (has_two_states(grid))
-    out += " The times are those of the state " + grid.time_state + ", and the rates those of " +
-           grid.state + ".";
-  return out + what_is_not_drawn(curves);
+  return out + settings_left_out(curves);
 }
 
 }  // namespace flatline::report

@@ -104,6 +104,37 @@ void colour_lines(std::vector<ShownPanel>& panels) {
   }
 }
 
+// Puts a recommendation that no axis lists on its line, and moves the ring there.
+void mark_unlisted(const Grid& grid, const MeasuredSetting& point, ShownPanel& panel) {
+  const auto is_neighbour = [&](const MeasuredSetting* one) { return one->cell == point.cell; };
+  panel.choice = nullptr;
+  const auto beside = std::ranges::find_if(panel.lines, [&](const ShownLine& one) {
+    return std::ranges::any_of(one.points, is_neighbour);
+  });
+  if (beside == panel.lines.end()) return;
+  panel.choice = &point;
+  if (!panel.detector)
+    return panel.lines.push_back(
+        {{point.named->name, {&point}}, static_cast<int>(panel.lines.size())});
+  const auto number = [&](const MeasuredSetting* one, std::size_t parameter) {
+    return value_in(grid, *one, parameter).number;
+  };
+  auto line = beside;
+  if (const auto other = grid.detectors[point.detector].line; other && number(&point, *other) > 0) {
+    line = std::ranges::find_if(panel.lines, [&](const ShownLine& one) {
+      return std::fabs(number(one.points.front(), *other) / number(&point, *other) - 1) < 1e-9;
+    });
+    if (line == panel.lines.end())
+      line = panel.lines.insert(
+          line, {{knob_name(grid, *other, value_in(grid, point, *other), false), {}},
+                 static_cast<int>(panel.lines.size())});
+  }
+  const auto on_dial = [&](const MeasuredSetting* one) {
+    return number(one, dial_of(grid, panel));
+  };
+  line->points.insert(std::ranges::upper_bound(line->points, on_dial(&point), {}, on_dial), &point);
+}
+
 void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std::size_t most,
                 const Conclusion& conclusion) {
   const Grid& grid = *curves.grid;
@@ -142,7 +173,12 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
         continue;
       line.curve = whole->points;
     }
+    if (&grid == &conclusion.grid && answers_between(conclusion) && !curves.is_for_print)
+      mark_unlisted(grid, *conclusion.unlisted(), panel);
   }
+  std::ranges::stable_partition(curves.panels, [&](const ShownPanel& panel) {
+    return panel.choice != nullptr && !panel.choice->is_listed;
+  });
 }
 
 // The longest time that the axis must show. A line ends at its first point in the strip, because
@@ -236,7 +272,8 @@ void set_ranges(Curves& curves) {
   // The wanted corner needs some height to be seen.
   curves.rate_lo =
       std::fmin(rate_lo / kRoomBelow, curves.is_asked ? curves.most / (2 * kRoomBelow) : kAbsent);
-  curves.rate_hi = std::max(rate_hi * kRoomAbove, curves.rate_lo * kNarrowestRates);
+  curves.rate_hi =
+      std::max(std::fmin(rate_hi * kRoomAbove, curves.most_rate), curves.rate_lo * kNarrowestRates);
   curves.time_lo = time_lo / kTimeRoom;
   curves.time_hi = slowest_of_interest(curves) * kTimeRoom;
   for (const MeasuredSetting* point : points) {
@@ -245,6 +282,13 @@ void set_ranges(Curves& curves) {
       ++curves.slow;
   }
   for (ShownPanel& panel : curves.panels) set_bounds(curves, panel);
+}
+
+// That value was measured only in the state of the conclusion's own grid.
+const char* word_for_unlisted(const Conclusion& c, const Grid& grid) {
+  if (&grid != &c.grid) return "nearest listed";
+  return is_beyond_record(grid, c.asked, c.choice) && !is_proved(c.choice) ? "nearest"
+                                                                           : "recommended";
 }
 
 }  // namespace
@@ -268,6 +312,14 @@ const MeasuredSetting* Curves::current_in(const ShownPanel& panel) const {
   return point->always_suspects || (has_rate && std::isfinite(point->time.mean)) ? point : nullptr;
 }
 
+SharedScope Curves::scope_of(conclusion::Figure MeasuredSetting::*figure) const {
+  SharedScope out(*grid);
+  for (const MeasuredSetting* point : shown_points(*this)) {
+    if (is_drawn(*point)) out.add(point->*figure);
+  }
+  return out;
+}
+
 bool Curves::is_drawn(const MeasuredSetting& point) const {
   return point.time.mean > 0 && std::isfinite(point.time.mean) &&
          (point.rate.has_mean() || point.rate.hi > 0) &&
@@ -282,19 +334,21 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, bool is_for_pri
   out.grid = &grid;
   const Ground ground = conclusion.choice.ground;
   const std::vector<Limit>& limits = conclusion.asked.limits;
-  out.names_states = std::ranges::any_of(
-      limits, [&](const Limit& one) { return one.state != limits.front().state; });
+  out.answer = &conclusion;
+  out.has_other_limits =
+      !has_two_states(grid) && std::ranges::any_of(limits, [&](const Limit& one) {
+        return one.state != limits.front().state;
+      });
   out.within = time_limit(grid, conclusion.asked);
   out.most = rate_limit(grid, conclusion.asked);
   if (!is_for_print) out.current = current_figures(conclusion, grid);
   if (!grid.facts.is_run && conclusion.choice.settings > 1 && !is_for_print)
     out.choice_word = conclusion.keeps_unlisted    ? "best listed"
-                      : names_unlisted(conclusion) ? "nearest listed"
+                      : names_unlisted(conclusion) ? word_for_unlisted(conclusion, grid)
                       : recommends(conclusion)     ? "recommended"
                                                    : "nearest";
   if (out.within > 0 || out.most > 0) {
-    out.wanted =
-        out.names_states && !has_two_states(grid) ? "limits of " + grid.state : "your limits";
+    out.wanted = out.has_other_limits ? "limits of " + grid.state : "your limits";
     out.is_asked = true;
   } else if (&grid == &conclusion.grid && grid.points.size() > 1 &&
              !conclusion.input.source.replayed && ground == Ground::surely_quiet) {
@@ -308,7 +362,7 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, bool is_for_pri
   return out;
 }
 
-Curves with_only(const Curves& whole, ShownPanel panel) {
+Curves with_only(const Curves& whole, ShownPanel panel, double most_rate) {
   Curves out;
   out.grid = whole.grid;
   out.panels.push_back(std::move(panel));
@@ -318,7 +372,9 @@ Curves with_only(const Curves& whole, ShownPanel panel) {
   out.is_asked = whole.is_asked;
   out.current = whole.current;
   out.choice_word = whole.choice_word;
-  out.names_states = whole.names_states;
+  out.answer = whole.answer;
+  out.has_other_limits = whole.has_other_limits;
+  out.most_rate = most_rate;
   out.with_worse_line = out.panels.front().has_fronts ? nullptr : whole.with_worse_line;
   set_ranges(out);
   return out;

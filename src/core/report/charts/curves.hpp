@@ -16,6 +16,7 @@
 #include "report/drawing/scale.hpp"
 #include "report/drawing/scene.hpp"
 #include "report/terms.hpp"
+#include "report/text/scope_words.hpp"
 
 namespace flatline::report {
 
@@ -55,11 +56,14 @@ struct Curves {
   const Conclusion* with_worse_line = nullptr;  ///< Set if it has a line for a worse world.
   std::optional<Current> current;               ///< Every panel marks it.
   std::string choice_word;                      ///< Begins its label: "recommended". May be empty.
-  bool names_states = false;                    ///< The limits judge several states.
+  bool has_other_limits = false;                ///< They judge a state that the chart lacks.
+  const Conclusion* answer = nullptr;
   bool has_bands = true;
   bool has_stops = false;  ///< A reader can step through the points of each line.
   Palette palette = Palette::lines;
   double most_height = HUGE_VAL;  ///< Of a panel, in pixels. A panel with many lines may need more.
+  std::optional<double> height;   ///< A panel has just this height, if it can.
+  double most_rate = kAbsent;     ///< The axis ends here at the latest.
   /// Owns the points that combine the worst figures of all conditions. May be null.
   std::shared_ptr<const std::deque<MeasuredSetting>> worst_cases;
   bool is_for_print = false;  ///< Labels of rates are not folded, even in a narrow panel.
@@ -78,6 +82,12 @@ struct Curves {
   /// The current setting under the panel's condition. Null if it has no place on the chart.
   [[nodiscard]] const MeasuredSetting* current_in(const ShownPanel& panel) const;
   [[nodiscard]] bool is_drawn(const MeasuredSetting& point) const;
+  /// Whether only the line that comes from this point can be seen.
+  [[nodiscard]] bool is_above(const MeasuredSetting& point) const {
+    return point.rate.mean > rate_hi;
+  }
+  /// What the times, or the rates, of its listed settings are of.
+  [[nodiscard]] SharedScope scope_of(conclusion::Figure MeasuredSetting::*figure) const;
   /// Whether the point lies in the strip: the band below the axis for rates too low to plot.
   [[nodiscard]] bool is_below(const MeasuredSetting& point) const {
     return !(point.rate.mean >= rate_lo);
@@ -90,14 +100,20 @@ struct Curves {
 Curves curves_of(const Grid& grid, const Conclusion& conclusion, bool is_for_print = false);
 
 /// `whole` with this panel in place of its own, and with axes that fit the panel.
-Curves with_only(const Curves& whole, ShownPanel panel);
+Curves with_only(const Curves& whole, ShownPanel panel, double most_rate = kAbsent);
+
+/// A setting between the listed ones has the cell of its neighbour.
+inline bool is_same_row(const MeasuredSetting& a, const MeasuredSetting& b) {
+  return a.cell == b.cell && a.is_listed == b.is_listed;
+}
 
 std::vector<const MeasuredSetting*> shown_points(const Curves& curves);
 /// Thins out long lines, whose points could not be told apart. Keeps the choice.
 ShownPanel with_fewer_points(ShownPanel panel);
 
 /// What the page says of the point under the pointer.
-std::string point_tip(const Grid& grid, const MeasuredSetting& point, const std::string& name = {});
+std::string point_tip(const Curves& curves, const MeasuredSetting& point,
+                      const std::string& name = {});
 
 /// Names a point that was measured between the listed ones: "timeout 7 s, every 1 s".
 std::string unlisted_name(const Grid& grid, const MeasuredSetting& point);
@@ -132,6 +148,9 @@ struct PanelFrames {
   Frame plot{}, strip{};
   bool is_narrow = false;
 };
+/// The room that add_axes() takes below the strip.
+inline constexpr double kTimeAxisHeight = 41;
+
 /// Draws the axes, the strip and the shaded corner, and returns that corner.
 Frame add_axes(Scene& scene, const Curves& curves, const ShownPanel& panel,
                const PanelFrames& frames);

@@ -9,12 +9,19 @@
 #include "base/evenly.hpp"
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/choice/contenders.hpp"
+#include "conclusion/grid/grid_roles.hpp"
 #include "qos/pareto.hpp"
 #include "report/charts/grid_panels.hpp"
 #include "report/text/alarm_words.hpp"
+#include "report/text/grid_words.hpp"
 
 namespace flatline::report {
 namespace {
+
+std::string why_without_line(const MeasuredSetting* best) {
+  if (best == nullptr || best->always_suspects) return " (no usable setting)";
+  return std::isfinite(best->time.mean) ? "" : " (no detection time)";
+}
 
 // The best setting and the choice are drawn even if they are not on the front. They may have won by
 // their headroom or their messages.
@@ -43,11 +50,6 @@ ShownLine front_line(std::string name, const conclusion::Candidates& own,
     if (!is_on_front && is_named) line.apart.push_back(own[i]);
   }
   std::ranges::reverse(line.points);
-  if (best == nullptr || best->always_suspects) {
-    line.name += " (no usable setting)";
-  } else if (!std::isfinite(best->time.mean)) {
-    line.name += " (no detection time)";
-  }
   return line;
 }
 
@@ -94,7 +96,8 @@ void follow_curves(const Conclusion& c, const conclusion::Candidates& own, Shown
 
 // Keeps as many lines as there are colours, and among them that of the choice.
 Curves fronts_in_one_panel(const Curves& whole, std::vector<ShownLine> lines,
-                           const MeasuredSetting* choice, std::size_t in_all) {
+                           const MeasuredSetting* choice, std::size_t in_all,
+                           double most_rate = kAbsent) {
   constexpr auto kColours = static_cast<std::size_t>(kSeriesCount);
   const std::vector<std::size_t> kept =
       evenly(lines.size(), kColours - (lines.size() > kColours ? 1 : 0));
@@ -108,38 +111,90 @@ Curves fronts_in_one_panel(const Curves& whole, std::vector<ShownLine> lines,
     panel.lines.push_back(std::move(lines[l]));
   }
   panel.hidden_lines = in_all - panel.lines.size();
-  Curves out = with_only(whole, std::move(panel));
+  Curves out = with_only(whole, std::move(panel), most_rate);
   out.palette = Palette::others;
   return out;
+}
+
+// The part of the chart in which the decision lies: around the limits and the named settings.
+struct Focus {
+  double most_s = kAbsent, most_rate = kAbsent;
+
+  Focus(const Curves& whole, const std::vector<Contender>& contenders) {
+    constexpr double kBeyondInTime = 2, kAboveLimit = 100, kAboveSetting = 5;
+    most_s = kBeyondInTime * whole.within;
+    most_rate = kAboveLimit * (whole.most > 0 ? whole.most : kOnceAMonth);
+    const auto hold = [&](const MeasuredSetting& point) {
+      if (point.always_suspects || !std::isfinite(point.time.mean)) return;
+      most_s = std::fmax(most_s, kBeyondInTime * point.time.mean);
+      most_rate = std::fmax(most_rate, kAboveSetting * point.rate.mean);
+    };
+    for (const Contender& one : contenders) hold(one.best);
+    if (whole.current) hold(*whole.current->worst);
+    if (answered(*whole.answer)) hold(*answered(*whole.answer));
+  }
+
+  // Keeps the last point above the focus, so that the line enters from there.
+  template <typename Points, typename Read>
+  void cut(Points& points, Read read) const {
+    std::erase_if(points, [&](const auto& one) { return read(one).time.mean > most_s; });
+    const auto inside = std::ranges::find_if(
+        points, [&](const auto& one) { return !(read(one).rate.mean > most_rate); });
+    if (inside != points.begin()) points.erase(points.begin(), inside - 1);
+  }
+
+  void cut(ShownLine& line) const {
+    cut(line.points, [](const MeasuredSetting* one) -> const MeasuredSetting& { return *one; });
+    cut(line.curve, [](const MeasuredSetting& one) -> const MeasuredSetting& { return one; });
+  }
+};
+
+// The settings of a contender that send as often as its best one, so that its line has one load.
+conclusion::Candidates at_interval_of(const Grid& grid, const MeasuredSetting& best,
+                                      const std::deque<MeasuredSetting>& settings) {
+  const std::optional<std::size_t> interval = interval_of(grid, best);
+  const bool is_held = interval && interval != grid.detectors[best.detector].dial;
+  conclusion::Candidates own;
+  for (const MeasuredSetting& point : settings) {
+    if (point.detector == best.detector &&
+        (!is_held || grid.id_of(point, *interval) == grid.id_of(best, *interval)))
+      own.push_back(&point);
+  }
+  return own;
 }
 
 FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
                             const std::vector<Contender>& contenders) {
   const auto settings = std::make_shared<const std::deque<MeasuredSetting>>(settings_of(c.grid));
+  const Focus focus(whole, contenders);
   std::vector<ShownLine> lines;
-  const MeasuredSetting* choice = nullptr;
+  const MeasuredSetting* choice = answers_between(c) ? &*c.unlisted() : nullptr;
   for (const Contender& one : contenders) {
-    conclusion::Candidates own;
-    const MeasuredSetting* best = nullptr;
-    for (const MeasuredSetting& point : *settings) {
-      if (point.detector == one.best.detector) own.push_back(&point);
-      if (point.index == one.best.index) best = &point;
-    }
-    if (one.best.index == c.choice.best->index) choice = best;
-    lines.push_back(
-        front_line(detector_title(c.grid.detectors[one.best.detector]), own, best, choice));
+    const conclusion::Candidates own = at_interval_of(c.grid, one.best, *settings);
+    const auto found = std::ranges::find(own, one.best.index, &MeasuredSetting::index);
+    const MeasuredSetting* const best = found == own.end() ? nullptr : *found;
+    if (choice == nullptr && one.best.index == c.choice.best->index) choice = best;
+    ShownLine& line = lines.emplace_back(
+        front_line(contender_name(c.grid, one.best.detector), own, best, choice));
     // A detector without a setting that is good enough has none to recommend.
-    if (one.ground != c.choice.ground) lines.back().best = nullptr;
-    if (c.by_condition.empty()) follow_curves(c, own, lines.back());
+    if (one.ground != c.choice.ground || answers_between(c)) line.best = nullptr;
+    if (c.by_condition.empty()) follow_curves(c, own, line);
+    focus.cut(line);
+    if (whole.current && one.best.detector == 0) line.name += " (current)";
+    if (const std::string load = load_words(line.points); !load.empty()) line.name += ", " + load;
+    line.name += why_without_line(best);
+    if (answers_between(c) && choice->detector == one.best.detector) {
+      line.points.push_back(choice);
+      line.apart.push_back(choice);
+    }
   }
   const std::string kind = compares_protocols(c.grid) ? "protocol" : "detector";
   FrontChart out{
       "contenders.svg", "The best of each " + kind,
-      "Each line shows the fewest false alarms that one " + kind +
-          " reaches at each detection time." +
-          (c.by_condition.empty() ? ""
-                                  : " Each setting has its worst figures under all conditions."),
-      fronts_in_one_panel(whole, std::move(lines), choice, contenders.size())};
+      "Each line shows the fewest false alarms of one " + kind +
+          " at the interval of its best setting, as far as they bear on the decision.",
+      fronts_in_one_panel(whole, std::move(lines), choice, contenders.size(), focus.most_rate),
+      true};
   out.curves.worst_cases = settings;
   out.curves.palette = Palette::detectors;
   return out;
@@ -153,7 +208,9 @@ FrontChart condition_fronts(const Conclusion& c, const Curves& whole) {
     for (const MeasuredSetting& point : c.grid.points) {
       if (point.condition == one.condition) own.push_back(&point);
     }
-    lines.push_back(front_line(c.grid.conditions[one.condition], own, best_under(c, one), choice));
+    const MeasuredSetting* const best = best_under(c, one);
+    lines.push_back(
+        front_line(c.grid.conditions[one.condition] + why_without_line(best), own, best, choice));
     follow_curves(c, own, lines.back());
   }
   return {"conditions.svg",

@@ -13,6 +13,7 @@ struct FrontChart {
   std::string file, heading;
   std::string lead;  ///< The first sentences of the caption.
   Curves curves;
+  bool is_slide = false;  ///< Its file has the form of one.
 };
 
 /// The chart of the contenders, and then that of the conditions, if there are several of them.

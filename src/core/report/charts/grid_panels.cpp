@@ -5,6 +5,7 @@
 
 #include "conclusion/grid/grid_counter.hpp"
 #include "conclusion/grid/grid_roles.hpp"
+#include "report/text/grid_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -51,6 +52,39 @@ GridPanel panel_with(const Grid& grid, std::vector<const MeasuredSetting*> point
   return panel;
 }
 
+// Any other word is the user's own, and stays as it is.
+std::string plain_protocol(const std::string& name) {
+  static const std::map<std::string, std::string> kTitles{{"all_to_all", "All-to-all"},
+                                                          {"controller", "Controller"},
+                                                          {"gossip", "Gossip"},
+                                                          {"lease", "Lease"},
+                                                          {"pull", "Pull"},
+                                                          {"push", "Push"},
+                                                          {"quorum", "Quorum"},
+                                                          {"raft", "Raft"},
+                                                          {"ring", "Ring"},
+                                                          {"session", "Session"},
+                                                          {"swim", "SWIM"},
+                                                          {"totem", "Totem"},
+                                                          {"tree", "Tree"},
+                                                          {"vrrp", "VRRP"}};
+  const auto found = kTitles.find(name);
+  return found == kTitles.end() ? name : found->second;
+}
+
+// `phi` takes the place of the label, unless it is empty.
+std::string plain_title(const GridDetector& detector, const std::string& phi) {
+  const std::string own = !phi.empty()                        ? phi
+                          : detector.label == "fixed_timeout" ? "fixed timeout"
+                                                              : detector.label;
+  const std::string way = ", " + detector.label;
+  if (detector.name.ends_with(way))
+    return plain_protocol(detector.name.substr(0, detector.name.size() - way.size())) + " with " +
+           own;
+  return detector.name == detector.label && own != detector.label ? capitalised(own)
+                                                                  : plain_protocol(detector.name);
+}
+
 }  // namespace
 
 std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
@@ -81,8 +115,17 @@ std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
 }
 
 std::string detector_title(const GridDetector& detector) {
-  if (is_phi(detector)) return "Phi (" + detector.kind.substr(detector.kind.find('_') + 1) + ")";
-  return detector.name == "fixed_timeout" ? "Fixed timeout" : detector_said(detector);
+  const bool is_of_phi = detector.label == detector.kind && detector.kind.starts_with("phi_");
+  return plain_title(detector, is_of_phi ? "phi (" + detector.kind.substr(4) + ")" : "");
+}
+
+std::string contender_name(const Grid& grid, std::size_t detector) {
+  const GridDetector& own = grid.detectors[detector];
+  const bool has_other_phi = std::ranges::any_of(grid.detectors, [&](const GridDetector& one) {
+    return one.kind.starts_with("phi_") && one.kind != own.kind;
+  });
+  if (own.label != own.kind || !own.kind.starts_with("phi_")) return detector_title(own);
+  return plain_title(own, has_other_phi ? own.kind.substr(4) + " phi" : "phi");
 }
 
 bool has_panels_by_condition(const Grid& grid) {

@@ -29,6 +29,9 @@ std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition);
 /// "Fixed timeout", "Phi (exponential)", or the label that the scenario gives.
 std::string detector_title(const GridDetector& detector);
 
+/// The same where it stands beside the other detectors: "Phi", "All-to-all with phi", "SWIM".
+std::string contender_name(const Grid& grid, std::size_t detector);
+
 /// Whether each condition has its own panels. A single setting under several conditions has just
 /// one panel.
 bool has_panels_by_condition(const Grid& grid);

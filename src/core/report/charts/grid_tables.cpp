@@ -4,12 +4,15 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <ranges>
+#include <span>
 
 #include "base/evenly.hpp"
 #include "base/rates.hpp"
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/conclusion.hpp"
 #include "conclusion/grid/grid_roles.hpp"
+#include "conclusion/other_states.hpp"
 #include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/rough_rates.hpp"
@@ -25,19 +28,9 @@ constexpr const char* kTrippedSign = " (\u2020)";  // A bare dagger reads as the
 GridTable table_with_heading(const ShownPanel& panel, const std::string& corner,
                              const std::string& content) {
   GridTable table{panel.title, panel.condition, {{{corner, ""}}}};
-  for (const ShownLine& line : panel.lines) {
-    const auto [least, most] =
-        std::ranges::minmax_element(line.points, {}, &MeasuredSetting::messages);
-    constexpr double kAlike = 1.1;
-    std::string cost;
-    if ((*least)->messages > 0) {
-      cost =
-          messages_cell(**least) +
-          ((*most)->messages > kAlike * (*least)->messages ? " to " + messages_cell(**most) : "") +
-          " msg/s";
-    }
-    table.rows.front().push_back({line.name.empty() ? content : line.name, cost});
-  }
+  for (const ShownLine& line : panel.lines)
+    table.rows.front().push_back(
+        {line.name.empty() ? content : line.name, load_words(line.points)});
   return table;
 }
 
@@ -68,17 +61,64 @@ std::string heat_of(const MeasuredSetting& point, const std::vector<double>& ste
   return "heat" + std::to_string(std::ranges::count_if(steps, is_above));
 }
 
-GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, bool marks_trips,
-                        const std::vector<double>& steps, bool& is_thinned) {
+// Lower for a rounder number: 10, then 5 and 20, then 3, then 15, then 7.5.
+int roughness(double value) {
+  int digits = 1;
+  while (digits < 4 && in_digits(value, digits) != in_digits(value, 9)) ++digits;
+  const double lead = value / std::pow(10, std::floor(std::log10(value) + 1e-9));
+  const auto is_multiple = [&](double of) { return std::fabs(std::remainder(lead, of)) < 1e-6; };
+  return 4 * digits - (lead < 1.01                                    ? 3
+                       : is_multiple(5) || std::fabs(lead - 2) < 1e-6 ? 2
+                       : is_multiple(0.5)                             ? 1
+                                                                      : 0);
+}
+
+// The roundest value of each of `most` equal parts, in the order of the values.
+std::vector<double> round_values(std::span<const double> values, std::size_t most) {
+  if (values.size() <= most) return {values.begin(), values.end()};
+  std::vector<double> out;
+  out.reserve(most);
+  for (std::size_t part = 0; part < most; ++part) {
+    const std::size_t first = part * values.size() / most, end = (part + 1) * values.size() / most;
+    out.push_back(std::ranges::min(values.subspan(first, end - first), {},
+                                   [](double one) { return one > 0 ? roughness(one) : 0; }));
+  }
+  return out;
+}
+
+// What all cells of the heat map have in common.
+struct CellStyle {
+  bool marks_trips = false;
+  std::vector<double> steps;
+  SharedScope of_times, of_rates;
+};
+
+GridCell cell_of(const Conclusion& c, const MeasuredSetting& point, const CellStyle& style) {
+  const Grid& grid = c.grid;
+  const Limit* const miss = unseen_miss(c, point);
+  const std::string state = miss == nullptr ? "" : point.by_limit[point.judged.target].state();
+  const std::string sentence = unseen_miss_sentence(c, point);
+  return {marked_rate_cell(grid, point) + style.of_rates.beside(point.rate) +
+              (style.marks_trips && point.tripped != 0 ? kTrippedSign : ""),
+          time_cell(c, point) + style.of_times.beside(point.time) +
+              (miss == nullptr                            ? ""
+               : grid.names_states && state != grid.state ? ", fails in " + state
+                                                          : ", fails a limit"),
+          !c.asked.limits.empty() && is_met(point) ? "met" : heat_of(point, style.steps), false,
+          scope_lead(grid, point.rate) + "a " + alarm_word(grid) + " " +
+              rate_phrase(grid.period, point.rate) + (sentence.empty() ? "" : ". " + sentence)};
+}
+
+GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel,
+                        const CellStyle& style, std::size_t& shown) {
   const Grid& grid = conclusion.grid;
-  const bool has_targets = !conclusion.asked.limits.empty();
   const std::size_t dial = dial_of(grid, panel);
   GridTable table =
       table_with_heading(panel, grid.table.parameters[dial].name, alarm_word(grid) + "s");
   std::map<double, std::vector<const MeasuredSetting*>> by_value;
   for (std::size_t l = 0; l < panel.lines.size(); ++l) {
     for (const MeasuredSetting* point : panel.lines[l].points)
-      by_value.try_emplace(grid.value_of(*point, dial).number, panel.lines.size(), nullptr)
+      by_value.try_emplace(value_in(grid, *point, dial).number, panel.lines.size(), nullptr)
           .first->second[l] = point;
   }
   // Of many dial values, only a few beyond the last false alarm are worth a row.
@@ -90,26 +130,23 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
             points, [](const MeasuredSetting* p) { return p != nullptr && p->rate.has_mean(); }))
       useful_rows = std::max(useful_rows, place + kQuietRows);
   }
-  const std::vector<std::size_t> kept =
-      evenly(std::min(useful_rows, by_value.size()), kMostDialRows);
-  is_thinned = is_thinned || kept.size() < by_value.size();
-  std::size_t number = 0;
+  const std::vector<double> kept = round_values(
+      by_value | std::views::keys | std::views::take(useful_rows) | std::ranges::to<std::vector>(),
+      kMostDialRows);
   for (const auto& [value, points] : by_value) {
     const bool is_named = std::ranges::any_of(points, [&](const MeasuredSetting* point) {
       return point != nullptr &&
              (point == panel.choice || std::ranges::contains(panel.named, point));
     });
-    if (!std::binary_search(kept.begin(), kept.end(), number++) && !is_named) continue;
+    if (!std::binary_search(kept.begin(), kept.end(), value) && !is_named) continue;
     std::vector<GridCell>& row = table.rows.emplace_back(1 + points.size());
     for (std::size_t l = 0; l < points.size(); ++l) {
       const MeasuredSetting* point = points[l];
       if (point == nullptr) continue;
-      row.front().text = exact_value(grid, dial, grid.value_of(*point, dial));
-      row[l + 1] = {
-          marked_rate_cell(grid, *point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
-          time_cell(conclusion, *point),
-          has_targets && is_met(*point) ? "met" : heat_of(*point, steps), point == panel.choice,
-          "a " + alarm_word(grid) + " " + rate_phrase(grid.period, point->rate)};
+      row.front().text = exact_value(grid, dial, value_in(grid, *point, dial));
+      row[l + 1] = cell_of(conclusion, *point, style);
+      row[l + 1].is_choice = point == panel.choice;
+      shown += point->is_listed ? 1 : 0;
     }
   }
   return table;
@@ -125,25 +162,35 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   const bool marks_trips = tripped > 0 && 4 * tripped <= 3 * std::ssize(grid.points);
   const bool has_targets = !conclusion.asked.limits.empty();
   GridTables out;
-  const std::vector<double> steps = heat_steps(curves);
-  bool is_thinned = false;
+  CellStyle style{marks_trips, heat_steps(curves), SharedScope(grid), SharedScope(grid)};
+  for (const MeasuredSetting* point : shown_points(curves)) {
+    style.of_times.add(point->time);
+    style.of_rates.add(point->rate);
+  }
+  std::size_t shown = 0;
   for (const ShownPanel& panel : curves.panels) {
-    if (panel.detector)
-      out.tables.push_back(setting_table(conclusion, panel, marks_trips, steps, is_thinned));
-    is_thinned = is_thinned || panel.hidden_lines > 0;
+    if (panel.detector) out.tables.push_back(setting_table(conclusion, panel, style, shown));
   }
   out.caption = "Each cell has the " + alarm_word(grid) + "s of " + rate_unit(grid) +
-                ", and below them the detection time (" + percentile_name(grid) +
-                "). Redder cells have more " + alarm_word(grid) + "s, on a log scale.";
+                style.of_rates.heading() + ", and below them the detection time (" +
+                percentile_name(grid) + style.of_times.heading() + ").";
+  out.has_all = shown >= grid.points.size();
+  if (!out.has_all)
+    out.caption += " These are " + readable_count(static_cast<double>(shown)) + " of " +
+                   plural(grid.points.size(), "setting") + "; " +
+                   conclusion.input.source.rows_file + " has all.";
+  out.caption += " Redder cells have more " + alarm_word(grid) + "s, on a log scale.";
   if (has_targets) out.caption += " Green cells surely meet your limits.";
-  if (conclusion.choice.best) out.caption += " The frame marks the choice.";
+  if (conclusion.choice.best)
+    out.caption += curves.choice_word.empty()
+                       ? " The frame marks the choice."
+                       : " The frame marks the " + curves.choice_word + " setting.";
   if (!conclusion.input.source.replayed)
     out.caption += " msg/s: the messages that all nodes together send in a second.";
   if (marks_trips)
     out.caption += std::string(kTrippedSign) + " marks a setting with further " + alarm_word(grid) +
                    "s during a one-off fault or a restart.";
   if (std::ranges::any_of(grid.points, is_rough)) out.caption += " " + rough_rate_note(grid);
-  if (is_thinned) out.caption += " Some values are not shown; cells.csv has all.";
   return out;
 }
 

@@ -26,6 +26,7 @@ struct GridTable {
 struct GridTables {
   std::vector<GridTable> tables;
   std::string caption;
+  bool has_all = true;  ///< No setting is left out.
 };
 
 /// One table for each panel, with the false alarms and the detection time at each value of the

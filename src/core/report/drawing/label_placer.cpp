@@ -144,10 +144,9 @@ std::optional<SceneLabel> LabelPlacer::beside(Pixel point, double radius, const 
 std::optional<LabelPlacer::LabelWithLeader> LabelPlacer::with_leader(Pixel point, double radius,
                                                                      const SceneLabel& label,
                                                                      double nearest,
-                                                                     double furthest,
-                                                                     bool may_cover_lines) {
+                                                                     double furthest) {
   // Costs are in pixels of the leader's length.
-  constexpr double kStep = 5, kRoomOfMarks = 12, kCostOfOrder = 0.5, kCostOfLine = 30;
+  constexpr double kStep = 5, kRoomOfMarks = 12, kCostOfOrder = 0.5;
   std::optional<LabelWithLeader> best;
   double least = kNoPlace;
   for (int step = 0; nearest + kStep * step <= std::min(furthest, least); ++step) {
@@ -157,16 +156,12 @@ std::optional<LabelPlacer::LabelWithLeader> LabelPlacer::with_leader(Pixel point
       const SceneLabel tried = moved(label, point, direction, radius + distance);
       const Frame box = box_of(tried);
       order += kCostOfOrder;
-      if (!is_free(box)) continue;
-      const int lines = lines_through(box);
+      const double cost = distance + order;
+      if (cost >= least || !is_free(box) || lines_through(box) > 0) continue;
       const Pixel to = nearest_in(box, point);
       const double length = distance_to(box, point), part = radius / length;
       const Pixel from{point.x + part * (to.x - point.x), point.y + part * (to.y - point.y)};
-      const double cost = distance + order + kCostOfLine * lines;
-      if (cost >= least ||
-          (!may_cover_lines && (lines > 0 || length + clearance_of(box, point) < kRoomOfMarks)) ||
-          !is_clear_way(from, to))
-        continue;
+      if (length + clearance_of(box, point) < kRoomOfMarks || !is_clear_way(from, to)) continue;
       least = cost;
       best = LabelWithLeader{tried, from, to};
     }

@@ -34,11 +34,9 @@ class LabelPlacer {
     SceneLabel label;
     Pixel from{}, to{};
   };
-  /// Puts the label at a distance between `nearest` and `furthest` from the mark. `may_cover_lines`
-  /// suits a label with an opaque background.
+  /// Puts the label at a distance between `nearest` and `furthest` from the mark.
   std::optional<LabelWithLeader> with_leader(Pixel point, double radius, const SceneLabel& label,
-                                             double nearest, double furthest,
-                                             bool may_cover_lines = false);
+                                             double nearest, double furthest);
 
  private:
   struct Spot {
@@ -64,8 +62,8 @@ struct PointLabel {
 };
 
 /// Adds the choice's label on a filled background, in its row of the strip or with a line to its
-/// ring. Returns false if there is no room.
-bool add_tag(Scene& scene, LabelPlacer& placer, const PointLabel& choice);
+/// ring that is at most `furthest` long. Returns false if there is no room.
+bool add_tag(Scene& scene, LabelPlacer& placer, const PointLabel& choice, double furthest);
 
 /// Puts each label beside its mark, or further away with a leader line. Returns false if a label
 /// finds no room.

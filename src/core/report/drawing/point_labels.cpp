@@ -21,14 +21,13 @@ std::optional<SceneLabel> left_in_row(LabelPlacer& placer, const PointLabel& poi
 
 }  // namespace
 
-bool add_tag(Scene& scene, LabelPlacer& placer, const PointLabel& choice) {
+bool add_tag(Scene& scene, LabelPlacer& placer, const PointLabel& choice, double furthest) {
   // The tag keeps away from its ring, so that the neighbours have room for their own labels.
-  constexpr double kAway = 45, kClose = 8, kFurthest = 120;
+  constexpr double kAway = 45, kClose = 8;
   std::optional<SceneLabel> label = choice.is_in_row ? left_in_row(placer, choice) : std::nullopt;
   if (!label) {
-    auto placed = placer.with_leader(choice.at, choice.radius, choice.label, kAway, kFurthest);
-    if (!placed)
-      placed = placer.with_leader(choice.at, choice.radius, choice.label, kClose, kFurthest, true);
+    auto placed = placer.with_leader(choice.at, choice.radius, choice.label, kAway, furthest);
+    if (!placed) placed = placer.with_leader(choice.at, choice.radius, choice.label, kClose, kAway);
     if (!placed) return false;
     scene.shapes.push_back({ShapeRole::pointer, {placed->from, placed->to}});
     label = placed->label;

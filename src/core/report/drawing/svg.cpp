@@ -297,13 +297,12 @@ std::string Svg::inline_text() const {
 }
 
 std::string Svg::file_text() const {
-  constexpr double kTop = 40;
   const std::string attributes = " xmlns=\"http://www.w3.org/2000/svg\" width=\"" + px(width_) +
-                                 "\" height=\"" + px(height_ + kTop) + "\"";
-  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + opening(kTop, attributes) + "<title>" +
+                                 "\" height=\"" + px(height_ + kTitleHeight) + "\"";
+  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + opening(kTitleHeight, attributes) + "<title>" +
          escaped(title_) + "</title>\n<desc>" + escaped(description_) + "</desc>\n<style>\n" +
-         std::string(chart_css()) + "</style>\n<rect class=\"paper\" x=\"0\" y=\"" + px(-kTop) +
-         "\" width=\"" + px(width_) + "\" height=\"" + px(height_ + kTop) +
+         std::string(chart_css()) + "</style>\n<rect class=\"paper\" x=\"0\" y=\"" + px(-kTitleHeight) +
+         "\" width=\"" + px(width_) + "\" height=\"" + px(height_ + kTitleHeight) +
          "\"/>\n<text class=\"title\" x=\"16\" y=\"-14\">" + escaped(title_) + "</text>\n" + body_ +
          "</svg>\n";
 }
@@ -332,6 +331,13 @@ double text_width(std::string_view text) {
 std::string shortened(std::string_view text, std::size_t characters) {
   const std::string_view front = layout::front_within(text, characters);
   return std::string(front) + (front.size() < text.size() ? "…" : "");
+}
+
+std::string shortened_in_middle(std::string_view text, std::size_t characters) {
+  const std::size_t width = layout::width_of(text), in_front = characters / 3;
+  if (width <= characters) return std::string(text);
+  const std::size_t cut = layout::front_within(text, width - (characters - in_front - 1)).size();
+  return shortened(text, in_front) + std::string(text.substr(cut));
 }
 
 void draw_axes(Svg& svg, const Frame& f, const TickedAxis& x, const TickedAxis& y) {

@@ -83,6 +83,9 @@ struct Lettering {
 /// editors ignore a style sheet.
 class Svg {
  public:
+  /// A chart as a file has its title in a band of this height above it.
+  static constexpr double kTitleHeight = 40;
+
   /// `title` names the chart; `description` tells what it shows to who cannot see it.
   Svg(double width, double height, std::string title, std::string description);
 
@@ -162,5 +165,8 @@ double text_width(std::string_view text);
 
 /// Not longer than `characters`, with an ellipsis if cut; never cuts a UTF-8 character.
 std::string shortened(std::string_view text, std::size_t characters);
+
+/// The same with the ellipsis in the middle, for names that differ only at their ends.
+std::string shortened_in_middle(std::string_view text, std::size_t characters);
 
 }  // namespace flatline::report

@@ -99,10 +99,11 @@ addEventListener("afterprint", function () {
   });
 });
 
-// A table that is wider than the screen says so.
+// A table that is larger than its frame says so.
 var sizes = new ResizeObserver(function (entries) {
   entries.forEach(function (entry) {
     entry.target.classList.toggle("clipped", entry.target.scrollWidth > entry.target.clientWidth + 1);
+    entry.target.classList.toggle("long", entry.target.scrollHeight > entry.target.clientHeight + 1);
   });
 });
 all(".wide").forEach(function (box) { sizes.observe(box); });

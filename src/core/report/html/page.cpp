@@ -8,11 +8,11 @@
 #include "base/words.hpp"
 #include "conclusion/choice/contenders.hpp"
 #include "conclusion/choice/shortlist.hpp"
-#include "report/charts/fronts.hpp"
 #include "report/charts/grid_panels.hpp"
 #include "report/charts/grid_tables.hpp"
 #include "report/charts/lost_time_chart.hpp"
 #include "report/drawing/line_chart.hpp"
+#include "report/html/page_curves.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/story/story_page.hpp"
 #include "report/text/alarm_words.hpp"
@@ -22,9 +22,6 @@
 namespace flatline::report {
 namespace {
 
-constexpr double kPanelWidth = 518, kLonePanelWidth = 720, kBetweenPanels = 36;
-constexpr double kMainHeight = 510;  // leaves room for a headline of two lines on a screen of 720
-constexpr std::size_t kOpenPanels = 6;  // further ones wait behind a click
 constexpr std::size_t kListedSettings = 24;
 
 std::string paragraph_of(const std::string& text, const std::string& css) {
@@ -99,154 +96,12 @@ std::pair<std::vector<Chart>, std::vector<Chart>> beat_charts(const Report& repo
   return {episodes, aside};
 }
 
-// A piece of HTML that belongs to one condition.
-struct Tile {
-  std::size_t condition = 0;
-  std::string html;
-};
-
-// The first tiles side by side. The others wait behind a click, condition by condition.
-std::string tiles_html(const Grid& grid, std::vector<Tile> tiles) {
-  const std::size_t open = std::min(tiles.size(), kOpenPanels);
-  std::stable_sort(tiles.begin() + static_cast<std::ptrdiff_t>(open), tiles.end(),
-                   [](const Tile& a, const Tile& b) { return a.condition < b.condition; });
-  std::string out = tiles.size() == 1 ? "<div class=\"tiles lone\">\n" : "<div class=\"tiles\">\n";
-  for (std::size_t i = 0; i < tiles.size(); ++i) {
-    if (i == open || (i > open && tiles[i].condition != tiles[i - 1].condition)) {
-      const std::string& condition = grid.conditions[tiles[i].condition];
-      out += std::string(i == open ? "</div>" : "</div></details>") + "\n<details><summary>" +
-             escaped(condition.empty() ? "More" : "More with " + condition) +
-             "</summary><div class=\"tiles\">\n";
-    }
-    out += "<div>" + tiles[i].html + "</div>\n";
-  }
-  return out + (tiles.size() > open ? "</div></details>\n" : "</div>\n");
-}
-
-Svg curves_svg(const Curves& curves, const Scene& scene, const std::string& title, const std::string& description) {
-  Svg svg = svg_of(scene, title, description);
-  svg.set_palette(curves.palette);
-  return svg;
-}
-
 std::vector<Chart> in_palette(Palette palette, std::vector<Chart> charts) {
   for (Chart& chart : charts) {
     if (chart.svg) chart.svg->set_palette(palette);
     if (chart.phone) chart.phone->set_palette(palette);
   }
   return charts;
-}
-
-// For explorer.js: a list for each line, with its name and then the figures of each of its stops.
-std::string readings_html(const Scene& scene) {
-  std::vector<std::string> lines;
-  for (const SceneShape& shape : scene.shapes) {
-    if (shape.role != ShapeRole::stops) continue;
-    std::string& line = lines.emplace_back("[" + script_text(shape.tip));
-    for (const std::string& reading : shape.readings) line += "," + script_text(reading);
-    line += "]";
-  }
-  return R"(<script type="application/json" class="readings">[)" + joined(lines, ",\n") +
-         "]</script>";
-}
-
-std::string curves_html(Curves curves, const Chart& chart, double width) {
-  if (!chart.svg) return "";
-  curves.has_stops = true;
-  std::vector<Tile> tiles;
-  const std::vector<Scene> desk = panel_scenes(curves, width);
-  const std::vector<Scene> phone = panel_scenes(curves, kPhoneWidth);
-  for (std::size_t i = 0; i < desk.size(); ++i) {
-    const ShownPanel& panel = curves.panels[i];
-    const std::string& title = panel.title.empty() ? chart.heading : panel.title;
-    const std::string description = "The tables below have the same figures.";
-    tiles.push_back(
-        {panel.condition, desk_and_phone(curves_svg(curves, desk[i], title, description),
-                                         curves_svg(curves, phone[i], title, description)) +
-                              readings_html(desk[i])});
-  }
-  const std::string id = id_of(chart.file);
-  return section_opening(id, chart.heading, "first") + "<figure id=\"" + id + "\">\n" +
-         tiles_html(*curves.grid, std::move(tiles)) + caption_html(chart.caption) +
-         "</figure></section>\n";
-}
-
-struct CurveSections {
-  std::string main;  // one panel that fits on the first screen
-  std::string others;
-  std::string main_file;  // the one panel that goes with a note
-};
-
-// Where rates fall steeply, a front has only a point or two above the strip.
-bool has_no_curve(const Curves& fronts) {
-  const auto is_on_axis = [&](const MeasuredSetting* point) {
-    return fronts.is_drawn(*point) && !fronts.is_below(*point);
-  };
-  return std::ranges::all_of(fronts.panels.front().lines, [&](const ShownLine& line) {
-    return line.curve.empty() && std::ranges::count_if(line.points, is_on_axis) < 3;
-  });
-}
-
-// Adds the charts to `files`.
-CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
-                             std::vector<Chart>& files) {
-  CurveSections out;
-  const auto add = [&](Curves panel, const Chart& chart) {
-    panel.most_height = kMainHeight;
-    const double width = out.main.empty() ? kLonePanelWidth : kPanelWidth;
-    (out.main.empty() ? out.main : out.others) += curves_html(panel, chart, width);
-  };
-  Curves rest = curves;
-  Chart all = curves_chart(curves, kCurvesChart, curves_heading(conclusion.grid));
-  files.push_back(all);
-  const auto add_first_panel = [&] {
-    const Curves first = with_only(curves, curves.panels.front());
-    add(first, curves_chart(first, "first_panel.svg", all.heading));
-    rest.panels.erase(rest.panels.begin());
-    all.heading = "The other curves";
-    all.caption = curves_caption(rest);
-  };
-  for (const FrontChart& fronts : front_charts_of(conclusion, curves)) {
-    if (out.main.empty() && all.svg &&
-        (is_too_short(conclusion) ||
-         ((has_no_curve(fronts.curves) || !curves.panels.front().lines.front().curve.empty()) &&
-          curves.panels.front().lines.size() > 1 &&
-          conclusion.by_condition.empty() && !compares_protocols(conclusion.grid))))
-      add_first_panel();
-    if (out.main_file.empty()) out.main_file = fronts.file;
-    files.push_back(curves_chart(fronts.curves, fronts.file, fronts.heading));
-    files.back().caption.insert(0, fronts.lead + " ");
-    add(fronts.curves, files.back());
-  }
-  if (!all.svg) return out;
-  if (out.main_file.empty() && curves.panels.size() <= 2) out.main_file = all.file;
-  if (out.main_file.empty()) {
-    out.main_file = "choice.svg";
-    files.push_back(
-        curves_chart(with_only(curves, curves.panels.front()), out.main_file, all.heading));
-  }
-  if (curves.panels.size() == 1) {
-    add(curves, all);
-    return out;
-  }
-  if (out.main.empty()) add_first_panel();
-  rest.most_height = kMainHeight;
-  std::string panels = curves_html(rest, all, kPanelWidth);
-  if (rest.panels.size() == 1) out.others += std::exchange(panels, "");
-  if (!out.others.empty()) out.others = "<div class=\"tiles\">\n" + out.others + "</div>\n";
-  out.others += panels;
-  return out;
-}
-
-std::string tables_html(const Grid& grid, const GridTables& tables, const std::string& id,
-                        const std::string& heading) {
-  if (tables.tables.empty()) return "";
-  std::vector<Tile> tiles;
-  for (const GridTable& table : tables.tables)
-    tiles.push_back({table.condition, grid_table_html(table)});
-  return section_opening(id, heading) + "<figure id=\"" + id + "\">\n" +
-         caption_html(tables.caption) + tiles_html(grid, std::move(tiles)) +
-         "</figure></section>\n";
 }
 
 std::string short_table_html(PageTable table, const Grid& grid) {
@@ -393,24 +248,6 @@ std::vector<std::string> timeline_names(const Report& report) {
 
 }  // namespace
 
-Chart curves_chart(const Curves& curves, const std::string& file, const std::string& heading) {
-  if (curves.drawn == 0)
-    return {
-        file, heading, "There are no curves: no setting has both a detection time and a rate.", {}};
-  Chart chart{file, heading, curves_caption(curves), {}};
-  const auto drawn = [&](double width, std::size_t across, double margin) {
-    Scene all;
-    all.add(tiled(panel_scenes(curves, width), across, kBetweenPanels), {margin, 0});
-    all.width += margin;
-    all.height += margin / 2;
-    return curves_svg(curves, all, heading, chart.caption);
-  };
-  constexpr double kMargin = 15;
-  chart.svg = drawn(curves.panels.size() == 1 ? kLonePanelWidth : kPanelWidth, 2, kMargin);
-  chart.phone = drawn(kPhoneWidth, 1, 0);
-  return chart;
-}
-
 ReportPage page_of(const Report& report) {
   const Conclusion& conclusion = report.conclusion;
   const Grid& grid = conclusion.grid;
@@ -429,7 +266,7 @@ ReportPage page_of(const Report& report) {
     return figures_html(charts);
   };
   const Facts& facts = grid.facts;
-  CurveSections sections = curve_sections(conclusion, curves, page.charts);
+  CurveSections sections = curve_sections(report, curves, words.headline, page.charts);
   if (const std::optional<LineChart> lost = lost_time_chart(conclusion)) {
     const std::string first = shown(in_palette(Palette::others, {draw_line_chart(*lost)}));
     sections.others.insert(0, std::exchange(sections.main, first));
@@ -444,14 +281,15 @@ ReportPage page_of(const Report& report) {
                            conclusion.grid);
   if (!leads_with_story) body = first_sheet(conclusion, body);
   page.main_chart = sections.main_file;
-  body += shown(report.judged_states) + sections.others;
+  body += sections.others;
   const std::string margins =
       conclusion.margins.of_faults.empty() ? "" : shown(in_palette(Palette::others, {margins_chart(conclusion)}));
-  const std::string heading = "Every setting, and what its messages cost";
+  const std::string heading =
+      settings.has_all ? "Every setting, and what its messages cost" : "The settings, and what their messages cost";
   body += tables_html(grid, settings, "heat_map", heading);
   if (!settings.tables.empty())
     page.charts.push_back({"heat_map.svg", heading, "", grid_tables_svg(settings, heading)});
-  const std::string causes = shown(in_palette(Palette::others, {causes_chart(grid, report.causes)}));
+  const std::string causes = shown(in_palette(Palette::others, {causes_chart(deciding_grid(report), report.causes)}));
   body += story;
   page.charts.insert(page.charts.end(), told.begin(), told.end());
   auto [episodes, aside] = beat_charts(report, told);

@@ -34,10 +34,13 @@ struct Report {
   Timeline timeline = {};
   std::optional<LineChart> reaction = {};
   std::vector<Chart> later_states = {};
-  std::vector<Chart> judged_states = {};  ///< The curves of the further states with limits.
+  std::vector<Grid> judged_states = {};  ///< The further states with limits.
   std::optional<ShownAlarm> alarm = {};
   Story story = {};
 };
+
+/// The grid of the state that decides: one of Report::judged_states, or that of the conclusion.
+const Grid& deciding_grid(const Report& report);
 
 struct ReportPage {
   std::string html;

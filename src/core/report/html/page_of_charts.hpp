@@ -93,6 +93,7 @@ struct PageTable {
   std::string group = {};
   std::size_t grouped_from = 0;
   std::size_t fixed_rows = 0;  ///< So many rows stay at the top when a reader sorts.
+  std::size_t needed_columns = 3;  ///< A narrow terminal drops none of the first so many.
 };
 
 /// One setting of a slider, and what it does.

@@ -167,7 +167,7 @@ PageTable table_of(const Report& report) {
   }
   for (std::size_t r = 0; r < shown.size(); ++r) {
     const auto point = points.find(shown[r]);
-    if (point != points.end() && conclusion.choice.best &&
+    if (point != points.end() && conclusion.choice.best && !answers_between(conclusion) &&
         is_same_setting(conclusion.grid, *point->second, *conclusion.choice.best))
       table.marked.push_back(r);
   }

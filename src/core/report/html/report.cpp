@@ -49,7 +49,9 @@ Result<std::monostate> read_whole_rows(Report& report) {
   Result<Rows> rows = rows_of_cells(report.conclusion, cells_to_keep(report));
   if (!rows) return rows.problems();
   report.rows = std::move(rows).value();
-  for (const MeasuredSetting& point : report.featured) {
+  const Grid& deciding = deciding_grid(report);
+  for (const MeasuredSetting& featured : report.featured) {
+    const MeasuredSetting& point = deciding.points[featured.index];
     if (const auto at = row_of(report.rows, point))
       report.causes.push_back({point, report.rows.rows[*at].cause_shares()});
   }
@@ -69,18 +71,6 @@ Result<std::monostate> read_later_states(Report& report) {
     report.later_states.push_back(curves_chart(
         curves_of(grid.value(), conclusion), "latency_mistakes_" + state + ".svg",
         state == "acted" ? "When the system has reacted" : "When most monitors agree"));
-  }
-  return std::monostate{};
-}
-
-// Each further state with limits gets a chart with its own times, rates and limits.
-Result<std::monostate> read_judged_states(Report& report) {
-  const Conclusion& conclusion = report.conclusion;
-  const Result<std::vector<Grid>> grids = grids_of_further_limits(conclusion);
-  if (!grids) return grids.problems();
-  for (const Grid& grid : grids.value()) {
-    report.judged_states.push_back(curves_chart(curves_of(grid, conclusion),
-                                                "limits_of_" + grid.state + ".svg", "The state " + grid.state));
   }
   return std::monostate{};
 }
@@ -154,10 +144,12 @@ Result<WrittenPage> write_report(const std::string& folder, const Conclusion& co
   Report report{conclusion, episodes, featured_in(conclusion)};
   report.alarm = alarm;
   report.story = story;
+  Result<std::vector<Grid>> judged = grids_of_further_limits(conclusion);
+  if (!judged) return judged.problems();
+  report.judged_states = std::move(judged).value();
   if (const auto done = read_whole_rows(report); !done) return done.problems();
   if (const auto done = read_details(folder, report); !done) return done.problems();
   if (const auto done = read_later_states(report); !done) return done.problems();
-  if (const auto done = read_judged_states(report); !done) return done.problems();
   const ReportPage page = page_of(report);
   std::vector<results::OwnFile> files = files_of_page(page.html, page.charts);
   files.insert(files.begin(), {results::kConclusionFile, conclusion_json(conclusion), true});

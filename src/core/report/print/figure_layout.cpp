@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "base/text.hpp"
+#include "conclusion/curves/joining.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/text/columns.hpp"
 
@@ -154,21 +155,27 @@ FigureLayout::FigureLayout(const Figure& figure)
 
 PrintedLine printed_line(const FigureLine& line, const PrintAxis& y) {
   PrintedLine out;
-  PrintPath lower;
   const auto within = [&](double value) { return std::clamp(value, y.lo, y.hi); };
   for (const FigurePoint& point : line.points) {
     (point.y.has_mean() ? out.seen : out.bounds).emplace_back(point.x, within(height_of(point)));
     if (point.formula >= y.lo && point.formula <= y.hi)
       out.formulas.emplace_back(point.x, point.formula);
   }
+  const FigurePoint* before = nullptr;
   for (const FigurePoint& point : line.curve.empty() ? line.points : line.curve) {
     if (!point.y.has_mean() || !point.is_joined) continue;
-    out.joined.emplace_back(point.x, point.y.mean);
-    // Where a confidence interval has no end, the band reaches the edge of the plot.
-    out.band.emplace_back(point.x, point.y.has_hi() ? within(point.y.hi) : y.hi);
-    lower.emplace_back(point.x, point.y.has_lo() ? within(point.y.lo) : y.lo);
+    if (before == nullptr || (line.curve.empty() && !conclusion::may_join(before->x, before->y.mean,
+                                                                          point.x, point.y.mean)))
+      out.pieces.emplace_back();
+    before = &point;
+    auto& [joined, band] = out.pieces.back();
+    // The band runs along the upper ends, and back along the lower ones. Where a confidence
+    // interval has no end, it reaches the edge of the plot.
+    band.insert(band.begin() + std::ssize(joined),
+                {{point.x, point.y.has_hi() ? within(point.y.hi) : y.hi},
+                 {point.x, point.y.has_lo() ? within(point.y.lo) : y.lo}});
+    joined.emplace_back(point.x, point.y.mean);
   }
-  out.band.insert(out.band.end(), lower.rbegin(), lower.rend());
   return out;
 }
 

@@ -77,11 +77,18 @@ inline double height_of(const FigurePoint& point) {
 
 using PrintPath = std::vector<std::pair<double, double>>;
 
-/// The parts of a line: its path, its confidence band, and the marks of measured values, of upper
-/// bounds and of formulas.
-struct PrintedLine {
-  PrintPath joined, band, seen, bounds, formulas;
+/// Points that are joined, and their confidence band. The band of one point is an upright stroke.
+struct PrintedPiece {
+  PrintPath joined, band;
 };
+
+/// The parts of a line: its pieces, and the marks of measured values, of upper bounds and of
+/// formulas.
+struct PrintedLine {
+  std::vector<PrintedPiece> pieces;
+  PrintPath seen, bounds, formulas;
+};
+
 PrintedLine printed_line(const FigureLine& line, const PrintAxis& y);
 
 }  // namespace flatline::report

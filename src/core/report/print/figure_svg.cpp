@@ -140,16 +140,16 @@ class FigureSvg {
                       {kFigureLetters, "000000", true}, Anchor::middle);
     for (const FigureLine& line : panel.lines) {
       const PrintStyle& style = print_style(line.series);
-      PrintedLine printed = printed_line(line, axes.y);
-      if (!figure_.has_bands) printed.band.clear();
+      const PrintedLine printed = printed_line(line, axes.y);
       svg_.begin_group("", figure_.series[line.series].label);
       const std::string colour(style.colour);
-      // The band of a single point has no width, so it is drawn as a stroke.
-      svg_.print_shape({placed(printed.band), true}, printed.joined.size() == 1
-                                                         ? Pen{colour, "", 2, 0.3}
-                                                         : Pen{"", colour, 0, 0.12});
+      for (const auto& [joined, band] : printed.pieces) {
+        if (figure_.has_bands)
+          svg_.print_shape({placed(band), true},
+                           joined.size() == 1 ? Pen{colour, "", 2, 0.3} : Pen{"", colour, 0, 0.12});
+        if (joined.size() > 1) add_line(placed(joined), style, line.curve.empty() ? 0.5 : 1);
+      }
       for (const Pixel& at : placed(printed.formulas)) add_cross(at);
-      add_line(placed(printed.joined), style, line.curve.empty() ? 0.5 : 1);
       for (const Pixel& at : placed(printed.seen)) add_mark(at, style, false);
       for (const Pixel& at : placed(printed.bounds)) add_mark(at, style, true);
       svg_.end_group();

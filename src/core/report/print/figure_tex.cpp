@@ -104,19 +104,21 @@ std::string plot_tex(const std::string& style, const PrintPath& path, const char
 std::string lines_tex(const Figure& figure, const FigurePanel& panel, const PrintAxis& y) {
   std::string out;
   for (const FigureLine& line : panel.lines) {
-    PrintedLine printed = printed_line(line, y);
-    if (!figure.has_bands) printed.band.clear();
+    const PrintedLine printed = printed_line(line, y);
     const std::string colour = "flatline" + std::to_string(line.series);
     std::string label = figure.series[line.series].label;
     std::replace_if(
         label.begin(), label.end(), [](char c) { return c == '^' || (c >= 0 && c < ' '); }, ' ');
-    out.append("% " + label + "\n")
-        .append(printed.joined.size() == 1
-                    ? plot_tex(colour + ", line width=2pt, opacity=.3", printed.band)
-                    : plot_tex("draw=none, opacity=.12, fill=" + colour, printed.band, " -- cycle"))
-        .append(plot_tex(kCrossStyle, printed.formulas))
-        .append(
-            plot_tex(line_style(line.series, line.curve.empty() ? ".5pt" : "1pt"), printed.joined))
+    out.append("% " + label + "\n");
+    for (const auto& [joined, band] : printed.pieces) {
+      if (figure.has_bands)
+        out += joined.size() == 1
+                   ? plot_tex(colour + ", line width=2pt, opacity=.3", band)
+                   : plot_tex("draw=none, opacity=.12, fill=" + colour, band, " -- cycle");
+      if (joined.size() > 1)
+        out += plot_tex(line_style(line.series, line.curve.empty() ? ".5pt" : "1pt"), joined);
+    }
+    out.append(plot_tex(kCrossStyle, printed.formulas))
         .append(plot_tex("only marks, " + mark_style(line.series, false), printed.seen))
         .append(plot_tex("only marks, " + mark_style(line.series, true), printed.bounds));
   }

@@ -146,8 +146,8 @@ class LanePainter {
     const double base = y_ + kLaneHeight;
     constexpr double kLetter = 6.2;
     svg_.text({left_ - 6, base - 7},
-              shortened(lane.name, static_cast<std::size_t>(width_ / 3 / kLetter)), "tick",
-              Anchor::end);
+              shortened_in_middle(lane.name, static_cast<std::size_t>(width_ / 3 / kLetter)),
+              "tick", Anchor::end);
     const auto add_shades = [&](bool are_leads) {
       for (const Shade& shade : lane.shades) {
         if ((shade.what == "leads") != are_leads) continue;

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <ranges>
 
+#include "base/layout.hpp"
 #include "base/text.hpp"
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/grid/grid_roles.hpp"
@@ -30,6 +31,17 @@ const TimeUnit* unit_typed(const std::string& time) {
       time.substr(std::min(time.size(), time.find_first_not_of("0123456789.")));
   const auto found = std::ranges::find(kTableUnits, name == "m" ? "min" : name, &TimeUnit::name);
   return found == kTableUnits.end() ? nullptr : &*found;
+}
+
+// A state or a group must not make its column much wider than the rest of the heading does.
+std::string narrow_lines(const std::string& scope) {
+  constexpr std::size_t kWidth = 14;
+  std::string out;
+  if (scope.empty()) return out;
+  for (const std::string& line :
+       layout::lines_of(scope.substr(1), std::max(kWidth, layout::longest_word(scope))))
+    out += "\n" + line;
+  return out;
 }
 
 // Whether each of these times reads well in the unit, with all its digits.
@@ -65,9 +77,8 @@ Grid with_one_unit_each(const Conclusion& c, const Shortlist& rows) {
 FigureColumn FigureColumn::of_time(const Conclusion& c, const MeasuredSetting& setting) {
   FigureColumn out(c.grid, false, time_limit(c.grid, c.asked));
   out.choose_time_unit(c, setting);
-  out.heading_ = has_two_states(c.grid)
-                     ? "detection (" + percentile_name(c.grid) + ")\nof " + c.grid.time_state
-                     : time_heading(c.grid, "\n");
+  out.take_scope(c, setting);
+  out.heading_ = time_heading(c.grid, "\n") + narrow_lines(out.scope_.heading(" in "));
   return out;
 }
 
@@ -78,8 +89,9 @@ FigureColumn FigureColumn::of_rate(const Conclusion& c, const MeasuredSetting& s
   const double own = is_bound ? setting.rate.hi : setting.rate.mean;
   out.period_ =
       grid.period.name.empty() ? period_for(std::isnan(own) ? kOnceAMonth : own) : grid.period;
-  out.heading_ = alarm_word(grid) + "s\nof " +
-                 (has_two_states(grid) ? grid.state : rate_unit(grid)) + "\n" + out.period_.name;
+  out.take_scope(c, setting);
+  out.heading_ = alarm_word(grid) + "s\nof " + rate_unit(grid) + "\n" + out.period_.name +
+                 narrow_lines(out.scope_.heading(" in "));
   return out;
 }
 
@@ -88,8 +100,8 @@ FigureColumn FigureColumn::of_limit(const Conclusion& c, const MeasuredSetting& 
   const Limit& own = c.asked.limits[limit];
   FigureColumn out(c.grid, own.is_rate(), own.most * unit_of(own));
   out.limit_ = limit;
-  const auto is_other = [&](const Limit& one) { return one.state != own.state; };
-  const bool names_state = std::ranges::any_of(c.asked.limits, is_other);
+  out.take_scope(c, setting);
+  const bool names_state = c.grid.names_states;
   const std::string state = own.state.empty() ? c.grid.usual_state : own.state;
   if (own.is_rate()) {
     out.period_ = own.period.name.empty() ? period_for(out.most_) : own.period;
@@ -98,13 +110,20 @@ FigureColumn FigureColumn::of_limit(const Conclusion& c, const MeasuredSetting& 
                    (is_of_all     ? "\nin all\n"
                     : names_state ? "\n"
                                   : "\nof one node\n") +
-                   out.period_.name;
+                   out.period_.name + narrow_lines(out.scope_.group_heading(" in "));
   } else {
     out.choose_time_unit(c, setting);
     out.heading_ =
         (names_state ? state : "detected") + "\nwithin\n(" + percentile_name(own.measure) + ")";
   }
   return out;
+}
+
+void FigureColumn::take_scope(const Conclusion& c, const MeasuredSetting& setting) {
+  scope_.add(figure_in(setting));
+  for (const ShortRow& row : c.alternatives.shortlist) {
+    if (!row.at.always_suspects) scope_.add(figure_in(row.at));
+  }
 }
 
 void FigureColumn::choose_time_unit(const Conclusion& c, const MeasuredSetting& setting) {
@@ -131,7 +150,7 @@ void FigureColumn::choose_time_unit(const Conclusion& c, const MeasuredSetting& 
 }
 
 std::string FigureColumn::open_end(const MeasuredSetting& point) const {
-  const Estimate figure = figure_in(point);
+  const Estimate& figure = figure_in(point);
   const double most = most_ * conclusion::kRoundingOfLimit;
   if (point.judged.verdict != Verdict::undecided || !(figure.mean <= most) || figure.hi <= most)
     return "";
@@ -142,9 +161,9 @@ std::string FigureColumn::open_end(const MeasuredSetting& point) const {
          ")";
 }
 
-Estimate FigureColumn::figure_in(const MeasuredSetting& point) const {
-  if (!limit_) return (is_rate_ ? point.rate : point.time).numbers();
-  return point.by_limit[*limit_].numbers();
+const conclusion::Figure& FigureColumn::figure_in(const MeasuredSetting& point) const {
+  if (!limit_) return is_rate_ ? point.rate : point.time;
+  return point.by_limit[*limit_];
 }
 
 std::string FigureColumn::cell(const MeasuredSetting& point) const {

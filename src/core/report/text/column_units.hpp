@@ -6,6 +6,7 @@
 #include <string>
 
 #include "report/terms.hpp"
+#include "report/text/scope_words.hpp"
 
 namespace flatline::report {
 
@@ -25,20 +26,26 @@ class FigureColumn {
   [[nodiscard]] std::string cell(const MeasuredSetting& point) const;
   /// " (up to 22.7)" if that end of the figure's interval leaves the verdict open. Otherwise empty.
   [[nodiscard]] std::string open_end(const MeasuredSetting& point) const;
+  /// " (lossy)" if the heading does not name the figure's group or state.
+  [[nodiscard]] std::string scope(const MeasuredSetting& point) const {
+    return point.always_suspects ? "" : scope_.beside(figure_in(point));
+  }
   [[nodiscard]] const TimeUnit& time_unit() const { return of_time_; }
   /// Empty if there is none.
   [[nodiscard]] std::string limit() const;
 
  private:
   FigureColumn(const Grid& grid, bool is_rate, double most)
-      : grid_(&grid), is_rate_(is_rate), most_(most) {}
+      : grid_(&grid), is_rate_(is_rate), most_(most), scope_(grid) {}
+  void take_scope(const Conclusion& conclusion, const MeasuredSetting& setting);
   void choose_time_unit(const Conclusion& conclusion, const MeasuredSetting& setting);
-  [[nodiscard]] Estimate figure_in(const MeasuredSetting& point) const;
+  [[nodiscard]] const conclusion::Figure& figure_in(const MeasuredSetting& point) const;
 
   const Grid* grid_;
   bool is_rate_;
   double most_;                       // in seconds, or per second
   std::optional<std::size_t> limit_;  // in MeasuredSetting::by_limit
+  SharedScope scope_;
   std::string heading_;
   TimeUnit of_time_{"s", 1};
   RatePeriod period_;

@@ -10,11 +10,13 @@
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/choice/contenders.hpp"
 #include "conclusion/choice/shortlist.hpp"
+#include "conclusion/other_states.hpp"
 #include "report/text/alarm_words.hpp"
 #include "report/text/cost_words.hpp"
 #include "report/text/fleet_words.hpp"
 #include "report/text/one_off_words.hpp"
 #include "report/text/robustness_words.hpp"
+#include "report/text/scope_words.hpp"
 #include "report/text/text.hpp"
 #include "report/text/traffic_words.hpp"
 
@@ -73,11 +75,10 @@ void add_two_states(const Conclusion& c, ConclusionWords& out) {
       !std::isfinite(best->time_in_rate_state))
     return;
   const std::string& state = c.grid.state;
-  const bool misses = best->time_in_rate_state > time_limit(c.grid, c.asked);
-  out.cautions.add("The targets judge different states. In the state " + state +
+  out.cautions.add("Your limits judge different states. In the state " + state +
                    ", the detection time is " + time_rounded_up(best->time_in_rate_state) +
-                   (misses ? ", which is over the limit" : "") +
-                   ". To judge both there, end both targets with \"of " + state + "\".");
+                   ", and has no limit. To judge both there, end both targets with \"of " + state +
+                   "\".");
 }
 
 // Gives the reason if the choice is only counted, or if a counted setting might have won.
@@ -172,26 +173,29 @@ void add_worst_group(const Conclusion& c, const MeasuredSetting& best, Conclusio
   if (grid.is_of_cluster) return;
   std::vector<MeasuredSetting> shown{best};
   for (const ShortRow& row : c.alternatives.shortlist) shown.push_back(row.at);
-  // The rows of a current setting that no axis lists are not in the table.
-  const auto group_of = [](const MeasuredSetting& one) {
-    return one.cell < 0 ? "" : one.node_rate.group();
+  const auto is_unknown = [](const MeasuredSetting& one) {
+    return one.rate.group().empty() && one.rate.is_range();
   };
-  const auto is_unknown = [&](const MeasuredSetting& one) {
-    return group_of(one).empty() && one.rate.is_range();
-  };
+  // A value between the listed ones was measured only for its worst group.
+  const double average = answers_between(c) ? kAbsent : best.average;
   if (grid.has_worst_groups && std::ranges::any_of(shown, is_unknown))
-    return out.cautions.add(unknown_group_sentence(best.average, grid.period));
+    return out.cautions.add(unknown_group_sentence(average, grid.period));
+  SharedScope scope(grid);
+  for (const MeasuredSetting& one : shown) {
+    scope.add(one.rate);
+    for (const conclusion::Figure& figure : one.by_limit) {
+      if (!figure.group().empty()) scope.add(figure);
+    }
+  }
   // A choice without a rate has no worst group, but the other rows of the table may.
-  std::erase_if(shown, [&](const MeasuredSetting& one) {
-    return group_of(one).empty() && !one.rate.has_mean();
-  });
-  const auto is_other = [&](const MeasuredSetting& one) {
-    return group_of(one) != group_of(shown.front());
-  };
-  if (shown.empty() || (!best.rate.has_mean() && std::ranges::any_of(shown, is_other))) return;
-  const bool differs = !(shown.front().rate.mean < kNotablyWorse * shown.front().average);
+  const auto first =
+      std::ranges::find_if(shown, [](auto& one) { return !one.rate.group().empty(); });
+  if (first == shown.end()) return;
+  const bool differs = !(first->rate.mean < kNotablyWorse * first->average);
   (differs ? out.cautions : out.details)
-      .add(worst_group_sentence(group_of(shown.front()), best.average, grid.period));
+      .add(scope.has_several_groups()
+               ? worst_groups_sentence(average, grid.period)
+               : worst_group_sentence(first->rate.group(), average, grid.period));
 }
 
 // The rate of one node is that of the worst group, and the sum of many is what an operator sees.
@@ -200,13 +204,14 @@ void add_nodes(const Conclusion& c, const MeasuredSetting& best, ConclusionWords
   const Grid& grid = c.grid;
   // The cluster's restarts then take the place of the nodes' rates.
   if (counts_restarts(c)) return;
-  add_worst_group(c, best, out);
+  add_worst_group(c, *answered(c), out);
   if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.caveats.groups));
   if (c.input.source.understates)
     out.cautions.add(
         "These rates of an earlier flatline may be too low for this scenario. For today's, sweep "
         "again with a new --out.");
   out.add_minor(incident_sentence(c.caveats.incident));
+  if (answers_between(c)) return;  // It has no rate of the cluster.
   if (is_fleet(c)) return out.add_minor(fleet_sentence(c, best));
   if (!best.cluster_rate.has_mean() || !(best.watched > kSeveral) || grid.is_of_cluster) return;
   const bool is_asked =
@@ -214,6 +219,27 @@ void add_nodes(const Conclusion& c, const MeasuredSetting& best, ConclusionWords
   const std::string whole = "In the whole cluster, this setting makes a " + alarm_word(grid) + " " +
                             rate_phrase(grid.period, best.cluster_rate) + ".";
   is_asked || best.watched > kMany ? out.add_minor(whole) : out.details.add(whole);
+}
+
+// If the setting misses a limit on false alarms, the cause is that of the alarms which break it.
+void add_main_cause(const Conclusion& c, const MeasuredSetting& best, ConclusionWords& out) {
+  const Grid& grid = c.grid;
+  const Limit* const miss = unseen_miss(c, best);
+  const conclusion::LimitFigure of =
+      miss != nullptr && miss->is_rate()
+          ? best.by_limit[best.judged.target]
+          : conclusion::LimitFigure{best.rate, best.cause_share, best.cause};
+  if (!(of.cause_share > 0)) return;
+  const std::string alarms = alarm_word(grid) + "s", &cause = grid.table.causes[of.cause];
+  const std::string lead =
+      capitalised(state_lead(grid, of) + "the main cause of " +
+                  (answers_between(c) ? "the " + alarms + " of " + name_in_sentence(grid, best)
+                                      : "its " + alarms));
+  const std::string share = " (" + readable_percent(of.cause_share) + ").";
+  if (c.caveats.has_empty_window && cause == name_of(qos::Cause::restart))
+    return out.cautions.add(lead + ": the empty window after a restart" + share +
+                            " Plain phi libraries keep their window, and do not make these.");
+  (has_table(c) ? out.details : out.cautions).add(lead + ": " + cause_in_words(cause) + share);
 }
 
 // A central monitor bears all the load, which the total of all nodes does not show.
@@ -274,17 +300,7 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
     if (compares_protocols(grid)) out.add_minor(busiest_sentence(c));
     // Without a choice, the answer itself names the nodes that are never trusted.
     out.cautions.add(never_trusted_sentence(c));
-    if (best->cause_share > 0 && c.caveats.has_empty_window &&
-        grid.table.causes[best->cause] == name_of(qos::Cause::restart))
-      out.cautions.add("The main cause of its " + alarm_word(grid) +
-                       "s: the empty window after a restart (" +
-                       readable_percent(best->cause_share) +
-                       "). Plain phi libraries keep their window, and do not make these.");
-    else if (best->cause_share > 0)
-      (has_table(c) ? out.details : out.cautions)
-          .add("The main cause of its " + alarm_word(grid) +
-               "s: " + cause_in_words(grid.table.causes[best->cause]) + " (" +
-               readable_percent(best->cause_share) + ").");
+    add_main_cause(c, *best, out);
   }
   out.cautions.add(two_holders_sentence(c));
   add_useless_detectors(grid, out);

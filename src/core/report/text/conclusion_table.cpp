@@ -201,6 +201,7 @@ class TableWriter {
       table_.columns.push_back(column.heading());
       limits.push_back(column.limit());
     }
+    table_.needed_columns = std::max(table_.needed_columns, table_.columns.size());
     if (c.input.survives) table_.columns.emplace_back("survives\npauses of");
     if (counts_restarts(c)) table_.columns.emplace_back("needless\nrestarts\na month");
     if (c.weighing) table_.columns.emplace_back("time\nlost");
@@ -222,7 +223,7 @@ class TableWriter {
     const MeasuredSetting& point = row.at;
     std::vector<std::string> cells{name};
     for (const FigureColumn& column : figures_)
-      cells.push_back(column.cell(point) + column.open_end(point));
+      cells.push_back(column.cell(point) + column.open_end(point) + column.scope(point));
     if (is_rough(point) && !counts_restarts(c_)) table_.note = rough_rate_note(c_.grid);
     if (c_.input.survives) cells.push_back(c_.input.survives(point.cell));
     if (counts_restarts(c_)) cells.push_back(restarts_cell(c_, point));

@@ -18,9 +18,11 @@
 #include "report/text/cost_words.hpp"
 #include "report/text/doubt_words.hpp"
 #include "report/text/fleet_words.hpp"
+#include "report/text/no_choice_words.hpp"
 #include "report/text/one_off_words.hpp"
 #include "report/text/robustness_words.hpp"
 #include "report/text/run_words.hpp"
+#include "report/text/scope_words.hpp"
 #include "report/text/text.hpp"
 
 namespace flatline::report {
@@ -34,7 +36,7 @@ class ConclusionWriter {
   // `has_rows`: the words follow a table of all rows, which has the figures.
   ConclusionWords words(bool has_rows) {
     has_rows_ = has_rows;
-    if (c_.chosen() && !never_fails_over()) {
+    if (c_.chosen() && !never_fails_over(c_)) {
       add_headline(*c_.chosen());
       add_answer(*c_.chosen(), has_rows);
       if (choice_.is_by_costs) {
@@ -46,7 +48,7 @@ class ConclusionWriter {
       }
       out_.step = step_sentence(c_);
     } else {
-      explain_lack_of_choice();
+      explain_lack_of_choice(c_, out_);
     }
     const bool shows_limits = shows_all_limits(c_) && !has_rows;
     if (!c_.asked.limits.empty())
@@ -65,12 +67,6 @@ class ConclusionWriter {
 
  private:
   [[nodiscard]] const std::string& lost_majority() const { return c_.caveats.lost_majority; }
-  [[nodiscard]] bool never_fails_over() const {
-    return consequence_in(grid_, grid_.time_state).result != nullptr &&
-           std::ranges::all_of(grid_.points, [&](const MeasuredSetting& point) {
-             return !point.time.has_mean() && (point.misses_crashes || !lost_majority().empty());
-           });
-  }
   [[nodiscard]] std::string one_a_month() const {
     return "one " + alarm_word(grid_) + (is_of_leader(grid_) ? " a month" : " per node per month");
   }
@@ -178,7 +174,8 @@ class ConclusionWriter {
       case Ground::met:
         return is_single() ? "The setting meets your limits" + always : recommendation(best);
       case Ground::least_loss:
-        return is_single() ? "The setting " + format_time(best) : recommendation(best);
+        if (!is_single()) return recommendation(best);
+        break;
       case Ground::open:
         return (is_single() ? "The setting is not proved" : "No setting is proved") +
                std::string(" to meet your limits") + always;
@@ -194,7 +191,7 @@ class ConclusionWriter {
         break;
     }
     if (is_single() && best.time.has_mean() && std::isfinite(best.time.mean))
-      return "The setting " + format_time(best);
+      return capitalised(scope_lead(grid_, best.time) + "the setting " + format_time(best));
     if (!best.time.has_mean()) return "The run cannot tell the detection time";
     if (is_single()) return "The setting never detects some crashes";
     if (choice_.ground == Ground::surely_quiet) return recommendation(best);
@@ -217,16 +214,13 @@ class ConclusionWriter {
     return time_words(grid_, format_detection_time(point.time, time_limit(grid_, c_.asked)));
   }
 
-  // Begins a sentence with its state, if the time and the rate are of different ones.
-  [[nodiscard]] static std::string in_state(const MeasuredSetting& point,
-                                            const std::string& state) {
-    return point.has_two_states ? "in the state " + state + ", " : "";
-  }
-
   [[nodiscard]] std::string format_alarms(const MeasuredSetting& point) const {
     if (!point.rate.has_mean() && !point.rate.has_hi())
       return "The run cannot tell its rate of " + alarm_word(grid_) + "s.";
-    const std::string fate = grid_.facts.disconnects() ? "disconnected " : "called dead ";
+    const std::string fate = grid_.facts.disconnects() ? "disconnected "
+                             : grid_.names_states && point.rate.state() == "suspected"
+                                 ? "suspected "
+                                 : "called dead ";
     const results::Consequence& done = consequence_in(grid_, grid_.state);
     const std::string who = &done != &results::kMereDetection ? std::string(done.mistake) + " "
                             : grid_.is_of_cluster ? "some healthy node of the cluster is " + fate
@@ -239,7 +233,7 @@ class ConclusionWriter {
         rate.hi <= most && rate.mean < kRounding * most)
       rate.hi = std::min(rate.hi, kRounding * most);
     const std::string claim =
-        in_state(point, grid_.state) +
+        scope_lead(grid_, point.rate) +
         (grid_.is_of_cluster && is_fleet(c_) ? format_fleet_rate(grid_, point)
                                              : who + rate_phrase(grid_.period, rate)) +
         ".";
@@ -283,30 +277,33 @@ class ConclusionWriter {
     const bool has_others =
         !lost_majority().empty() && consequence_in(grid_, grid_.time_state).result != nullptr;
     return capitalised((has_others ? "apart from those crashes, " : "") +
-                       in_state(best, grid_.time_state) + "it " + format_time(best) + ".");
+                       scope_lead(grid_, best.time) + (answers_between(c_) ? name(best) : "it") +
+                       " " + format_time(best) + ".");
   }
 
   void add_answer(const MeasuredSetting& best, bool has_rows) {
     Sentences& answer = out_.answer;
     Sentences& figures = has_table(c_) || has_rows ? out_.figures : answer;
+    const MeasuredSetting& told = *answered(c_);
     answer.add(lost_majority());
     // The cautions of a run are those of one of its settings, so that is always named.
     answer.add(introduction(best));
     answer.add(groups_sentence(best));
+    (shows_all_limits(c_) ? figures : answer).add(unseen_miss_sentence(c_, told));
     // A table has no intervals, so the answer shows the one that leaves the verdict open.
     const bool is_open = choice_.ground == Ground::open && !c_.unlisted() && !c_.keeps_unlisted;
     const bool is_rate = is_open && c_.asked.limits[best.judged.target].is_rate();
-    const bool lacks_time = !std::isfinite(best.time.mean) && !lists_settings();
-    ((is_open && !is_rate) || lacks_time ? answer : figures).add(time_sentence(best));
+    const bool lacks_time = !std::isfinite(told.time.mean) && !lists_settings();
+    ((is_open && !is_rate) || lacks_time ? answer : figures).add(time_sentence(told));
     if (is_single() && !has_conditions() && c_.input.survives)
       figures.add("It survives a pause of " + c_.input.survives(best.cell) + ".");
-    (is_rate || is_too_short(c_) ? answer : figures).add(format_alarms(best));
+    (is_rate || is_too_short(c_) ? answer : figures).add(format_alarms(told));
     if (has_conditions())
       figures.add("These are its worst figures" +
                   under(grid_, std::to_string(grid_.conditions.size())) + "s.");
-    figures.add(traffic_sentence(c_, best));
+    figures.add(traffic_sentence(c_, told));
     (c_.caveats.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
-        .add(lost_heartbeats_sentence(c_.caveats.lost_in_a_row));
+        .add(answers_between(c_) ? "" : lost_heartbeats_sentence(c_.caveats.lost_in_a_row));
     if (choice_.is_by_costs) return;
     if (!is_single() && !lists_settings() && best.time.has_mean()) {
       const bool is_safe = (choice_.safe && is_proved(choice_)) || c_.keeps_unlisted;
@@ -407,47 +404,6 @@ class ConclusionWriter {
     return is_best + " of the " + (has_headroom ? "" : std::to_string(choice_.meeting) + " ") +
            "listed settings that meet your limits" + under(grid_, "every") +
            (has_headroom ? " with headroom." : ".");
-  }
-
-  void explain_lack_of_choice() {
-    if (grid_.points.empty()) {
-      out_.headline = "The results hold no setting";
-    } else if (choice_.settings > 0 &&
-               std::ranges::any_of(grid_.points, &MeasuredSetting::never_trusts) && !choice_.best) {
-      out_.headline = is_single() ? "The setting cannot work" : "None of these settings can work";
-      out_.headline += under(grid_, "every");
-      out_.answer.add(never_trusted_sentence(c_));
-    } else if (never_fails_over()) {
-      out_.headline = is_single() ? "No failover happens" : "No failover happens with any setting";
-      out_.answer.add(lost_majority().empty()
-                          ? "No crashed node was replaced while it was down. flatline "
-                            "timeline shows how far the others got."
-                          : lost_majority());
-    } else if (choice_.settings == 0) {
-      out_.headline = "No setting was tried" + under(grid_, "every");
-      if (grid_.facts.entries.is_system)
-        out_.answer.add("If several groups have axes of their own, vary those of one at a time.");
-    } else if (const Limit* limit = limit_without_state(grid_, c_.asked)) {
-      const std::string& state = limit->state;
-      out_.headline = "No setting has the state " + state + ", which a target judges";
-      const char* const needed = state == "dead" ? "detectors with dead_after"
-                                 : state == "first" || state == "majority" || state == "all"
-                                     ? "several monitors"
-                                     : "another way to watch";
-      out_.answer.add("That state needs " + std::string(needed) + ". These results have only " +
-                      joined(grid_.table.states, " and ") + ".");
-    } else {
-      out_.headline = is_single() ? "The setting suspects healthy nodes too often"
-                                  : "Every setting suspects healthy nodes too often";
-      out_.headline += under(grid_, "some");
-      out_.answer.add("That is more than one " + alarm_word(grid_) +
-                      " in ten heartbeats, or suspicion "
-                      "most of the time. Try longer timeouts.");
-      if (grid_.trips.size() > 1)
-        out_.answer.add(
-            "A one-off fault has this effect too, if it fills most of the run or if nodes stay "
-            "suspected after it.");
-    }
   }
 
   const Conclusion& c_;

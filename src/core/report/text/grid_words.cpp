@@ -5,7 +5,9 @@
 
 #include "base/rates.hpp"
 #include "conclusion/choice/choosing.hpp"
+#include "conclusion/other_states.hpp"
 #include "report/text/alarm_words.hpp"
+#include "report/text/scope_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -92,6 +94,42 @@ std::string rate_cell(const Grid& grid, const MeasuredSetting& point) {
   if (point.always_suspects) return point.time.mean > 0 ? "too often" : "all the time";
   if (!point.rate.has_mean() && point.rate.has_hi() && !point.is_estimated) return "none seen";
   return rate_figure(grid.period, point.rate);
+}
+
+GridValue value_in(const Grid& grid, const MeasuredSetting& point, std::size_t parameter) {
+  if (!point.named || point.named->numbers.empty()) return grid.value_of(point, parameter);
+  const std::string text = format_number(point.named->numbers[parameter]);
+  return {text, point.named->numbers[parameter],
+          parameter_value(grid.table.parameters[parameter], text)};
+}
+
+std::string unseen_miss_sentence(const Conclusion& c, const MeasuredSetting& point) {
+  const Grid& grid = c.grid;
+  const Limit* const limit = unseen_miss(c, point);
+  if (limit == nullptr) return "";
+  const conclusion::Figure& figure = point.by_limit[point.judged.target];
+  const std::string verdict =
+      point.judged.verdict == Verdict::missed ? "It misses a limit" : "One limit is not proved";
+  if (!figure.has_mean() && !figure.has_hi())
+    return verdict + ": " + limit_words(grid, *limit) + ".";
+  const std::string what =
+      limit->is_rate()
+          ? "it makes a " + alarm_word(grid) + " " + rate_phrase(limit->period, figure) +
+                (limit->measure == Measure::alarms_of_cluster ? " in the cluster" : "")
+          : "it " + consequence_in(grid, figure.state())
+                        .within(std::string(time_part(limit->measure).crashes),
+                                format_detection_time(figure, limit->most), false);
+  return verdict + ": " + scope_lead(grid, figure) + what + ".";
+}
+
+std::string load_words(const std::vector<const MeasuredSetting*>& points) {
+  constexpr double kAlike = 1.1;
+  if (points.empty()) return "";
+  const auto [least, most] = std::ranges::minmax(points, {}, &MeasuredSetting::messages);
+  if (!(least->messages > 0)) return "";
+  return messages_cell(*least) +
+         (most->messages > kAlike * least->messages ? " to " + messages_cell(*most) : "") +
+         " msg/s";
 }
 
 std::string messages_cell(const MeasuredSetting& point) {

@@ -23,6 +23,15 @@ std::string rate_cell(const Grid& grid, const MeasuredSetting& point);
 std::size_t only_counted(const Grid& grid);
 /// Whether the time and the rate of some setting are those of different states.
 bool has_two_states(const Grid& grid);
+/// The value of a parameter, also of a setting that is not listed.
+GridValue value_in(const Grid& grid, const MeasuredSetting& point, std::size_t parameter);
+
+/// "It misses a limit: in the state dead, ...". Empty without an unseen_miss().
+std::string unseen_miss_sentence(const Conclusion& conclusion, const MeasuredSetting& point);
+
+/// The messages a second of some settings: "20 to 80 msg/s". Empty if they are unknown.
+std::string load_words(const std::vector<const MeasuredSetting*>& points);
+
 /// Messages per second, with two digits.
 std::string messages_cell(const MeasuredSetting& point);
 std::string_view verdict_name(Verdict standing);

@@ -12,6 +12,7 @@
 #include "report/text/alarm_words.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/markdown_text.hpp"
+#include "report/text/scope_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -39,8 +40,11 @@ std::string current_sentence(const Conclusion& c) {
   const MeasuredSetting& own = *current->worst;
   std::string out = "Current: " + current->name + ".";
   if (own.always_suspects) return out + " It suspects healthy nodes too often.";
-  out += " It " + time_words(c.grid, time_cell(c, own)) + ", and makes a " + alarm_word(c.grid) +
-         " " + rate_phrase(c.grid.period, own.rate) + ".";
+  const std::string of_time = scope_lead(c.grid, own.time), of_rate = scope_lead(c.grid, own.rate);
+  out += " " + capitalised(of_time + "it ") + time_words(c.grid, time_cell(c, own)) +
+         (of_rate == of_time ? ", and " : ". " + capitalised(of_rate + "it ")) + "makes a " +
+         alarm_word(c.grid) + " " + rate_phrase(c.grid.period, own.rate) + ".";
+  if (const std::string miss = unseen_miss_sentence(c, own); !miss.empty()) return out + " " + miss;
   if (c.asked.limits.empty()) return out;
   const Verdict standing = verdict_in(c, own);
   return out + (standing == Verdict::met      ? " That meets your limits."
@@ -64,7 +68,7 @@ std::string review_note(const Conclusion& c, const std::vector<std::string>& sim
                     "\n\n**" + markdown_words(words.headline) + ".**\n";
   Sentences answer = words.answer;
   answer.add(words.room.text());
-  if (!names_unlisted(c)) answer.add(words.figures.text());
+  answer.add(words.figures.text());
   out += note_paragraph(answer.text()) + note_paragraph(current_sentence(c)) + note_table(c) +
          note_paragraph(words.cautions.text()) + note_paragraph(words.step);
   const std::optional<LineChart> lost = lost_time_chart(c);
@@ -83,8 +87,8 @@ std::string review_note(const Conclusion& c, const std::vector<std::string>& sim
                         ". Ranges in brackets are 95 % intervals.");
   if (const std::string commands = commands_of(c); !commands.empty())
     out += "\n## To repeat this\n\n" + markdown_code(commands);
-  return out + "\n[report.html](" + kPageFile +
-         ") has all settings, and [scenario.json](scenario.json) " +
+  return out + "\n[report.html](" + kPageFile + ") has more charts, [" + c.input.source.rows_file +
+         "](" + c.input.source.rows_file + ") all settings, and [scenario.json](scenario.json) " +
          (c.input.source.replayed ? "names the recording" : "the whole scenario") + ".\n";
 }
 

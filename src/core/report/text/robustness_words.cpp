@@ -76,6 +76,11 @@ std::string worst_group_sentence(const std::string& group, double average,
   return "The rate is that of the worst group, " + group + "." + of_average_node(average, period);
 }
 
+std::string worst_groups_sentence(double average, const RatePeriod& period) {
+  return "Each rate is that of the group that fares worst with the setting." +
+         of_average_node(average, period);
+}
+
 std::string unknown_group_sentence(double average, const RatePeriod& period) {
   return "The groups of nodes were not measured one by one, so the worst rate is unknown. Its "
          "upper end assumes that one group has all false alarms." +

@@ -16,6 +16,9 @@ std::string unknown_headroom_sentence(const std::string& reason);
 /// Says that a rate per node is that of this group, and gives the `average` of all nodes a second.
 std::string worst_group_sentence(const std::string& group, double average,
                                  const RatePeriod& period);
+/// The same if the settings of a table differ in their worst groups.
+std::string worst_groups_sentence(double average, const RatePeriod& period);
+
 /// The same if the rate of the worst group is only an upper bound.
 std::string unknown_group_sentence(double average, const RatePeriod& period);
 /// Names a group whose own crashes take longer than the time limit.

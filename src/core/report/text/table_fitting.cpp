@@ -20,7 +20,6 @@ constexpr std::size_t kShortHeading = 8;   // a heading up to this width is neve
 constexpr std::size_t kShortCell = 10;     // a cell up to this width is never folded
 constexpr std::size_t kSentenceCell = 48;  // a wider cell is a sentence
 constexpr std::size_t kLeastForSentences = 30;
-constexpr std::size_t kNeededColumns = 3;  // of a summary: the name, the time and the rate
 
 // Where the rows of a table stand on the terminal.
 struct TableFrame {
@@ -212,13 +211,17 @@ std::optional<TableForm> summary_form(const PageTable& table, std::vector<Column
                                       std::size_t room) {
   constexpr std::size_t kLeastForNames = 16;
   const std::size_t tags = columns.size() - (table.columns.back().empty() ? 1 : 0);
-  const std::size_t for_tags =
-      tags < columns.size() ? std::min(kLeastForTags, widest_cell(columns.back())) : 0;
+  std::size_t for_tags = 0;
+  for (std::size_t r = 0; tags < columns.size() && r < table.rows.size(); ++r) {
+    const std::string& own = columns.back().values[r];
+    for_tags =
+        std::max({for_tags, std::min(kLeastForTags, width_of(own)), layout::longest_word(own)});
+  }
   TableForm form{{}, {}, kColumnGap, true};
   std::size_t taken = for_tags > 0 ? kColumnGap + for_tags : 0;  // by the columns after the names
   for (std::size_t i = 0; i < columns.size(); ++i) {
     const std::size_t own = std::max(heading_width(table.columns[i]), widest_cell(columns[i]));
-    if (i >= kNeededColumns && i != tags && taken + kColumnGap + own + kLeastForNames > room)
+    if (i >= table.needed_columns && i != tags && taken + kColumnGap + own + kLeastForNames > room)
       continue;
     if (i > 0 && i != tags) taken += kColumnGap + own;
     form.columns.push_back({table.columns[i], i > 0 && i != tags, std::move(columns[i].values)});

@@ -16,7 +16,7 @@ enum class TableKind : std::uint8_t {
   at_edge,   ///< The whole output. It has no margin, and no headings if it has two columns.
   indented,  ///< One part of a longer text.
   answer,    ///< Keeps each row on one line, and folds its headings onto at most four lines.
-  summary    ///< Folds the names in its first column, and drops columns after the third.
+  summary    ///< Folds the names in its first column, and drops those that are not needed.
 };
 
 /// The last column of a summary folds down to this width.
