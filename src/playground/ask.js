@@ -30,6 +30,7 @@ const fields = {
 const NAMES = /** @type {(keyof typeof fields)[]} */ (Object.keys(fields));
 const chooser = byId("ask-file", HTMLInputElement);
 const forget = byId("ask-forget", HTMLButtonElement);
+const stop = byId("ask-stop", HTMLButtonElement);
 const command = byId("ask-command", HTMLElement);
 const status = byId("ask-status", HTMLElement);
 const progress = byId("ask-progress", HTMLProgressElement);
@@ -56,7 +57,7 @@ function question() {
 }
 
 /**
- * @param {"working" | "estimated" | "answered" | "waiting" | "failed"} state
+ * @param {"working" | "estimated" | "answered" | "waiting" | "stopped" | "failed"} state
  * @param {string} text
  */
 function tell(state, text) {
@@ -65,12 +66,14 @@ function tell(state, text) {
   result.setAttribute("aria-busy", String(isBusy));
   progress.hidden = !isBusy;
   progress.removeAttribute("value");
+  stop.hidden = !isBusy && state !== "stopped";
+  setText(stop, state === "stopped" ? "Run again" : "Stop");
   setText(status, state !== "failed" ? text : files.size > 0 ? KINDS : "");
   status.classList.toggle("unseen", state === "answered");
   setText(problem, state === "failed" ? text : "");
   saving.hidden = true;
   remarks.replaceChildren();
-  if (state === "failed" || state === "waiting") result.replaceChildren();
+  if (!isBusy && state !== "answered") result.replaceChildren();
 }
 
 const show = (/** @type {string} */ page) => showReport(result, contentOf(page));
@@ -128,6 +131,7 @@ function describe() {
   document.querySelectorAll(".own").forEach(label => label.toggleAttribute("hidden", asked.product !== OWN_SERVICE));
   setText(byId("ask-files", HTMLElement), asked.files.join(", "));
   forget.hidden = files.size === 0;
+  byId("ask-assumed", HTMLElement).hidden = files.size > 0;
   setText(command, "");
   const words = argumentsOf(asked);
   setText(command, commandOf(words));
@@ -138,7 +142,9 @@ async function ask() {
   clearTimeout(timer);
   running.abort();
   running = new AbortController();
-  history.replaceState(null, "", addressOf(question()));
+  // The address has the example's values too. After a reload, only the state tells which ones the user has chosen.
+  const chosen = { product: typed.has(product), nodes: typed.has(fields.nodes) };
+  history.replaceState(chosen, "", addressOf(question()));
   keepDraft("ask", location.hash);
   try {
     const words = describe();
@@ -191,13 +197,16 @@ function fill(asked) {
 
 /**
  * @param {string} hash
- * @param {boolean} isLink Its values were chosen, also those that the example has too.
+ * @param {boolean} isAddress It is the page's address, and no draft.
  */
-function follow(hash, isLink) {
+function follow(hash, isAddress) {
   const asked = questionIn(hash) || FIRST_QUESTION;
+  // All values of someone's link were chosen, also those that the example has too.
+  const chosen = isAddress ? history.state || { product: true, nodes: true } : {};
   fill(asked);
-  if (isLink || asked.product !== FIRST_QUESTION.product) typed.add(product);
-  if (isLink || asked.nodes !== FIRST_QUESTION.nodes) typed.add(fields.nodes);
+  typed.clear();
+  if (chosen.product || (asked.product && asked.product !== FIRST_QUESTION.product)) typed.add(product);
+  if (chosen.nodes || (asked.nodes && asked.nodes !== FIRST_QUESTION.nodes)) typed.add(fields.nodes);
   const unknown = product.value !== asked.product ? `product "${asked.product}"`
     : fields.machines.value !== asked.machines ? `machines "${asked.machines}"` : "";
   if (!unknown) {
@@ -230,6 +239,15 @@ function listen() {
     files = new Map();
     chooser.focus();
     ask();
+  });
+  stop.addEventListener("click", () => {
+    if (result.dataset.state === "stopped") {
+      ask();
+    } else {
+      clearTimeout(timer);
+      running.abort();
+      tell("stopped", "Stopped.");
+    }
   });
   byId("ask", HTMLFormElement).addEventListener("submit", event => event.preventDefault());
   addEventListener("hashchange", () => follow(location.hash, true));

@@ -1,4 +1,4 @@
-// Puts the pages together, with the program's own first scenario and first answers.
+// Puts the pages together, with the README's first scenario and the program's first answers.
 //   node assemble.js FOLDER_OF_THE_PROGRAM SITE
 
 import fs from "node:fs";
@@ -6,12 +6,12 @@ import path from "node:path";
 import url from "node:url";
 import vm from "node:vm";
 import { FIRST_QUESTION, OUT, PAGE, argumentsOf, commandOf, contentOf } from "./question.js";
-import { SCENARIO, SWEEP, SWEEP_IN_PAGE, TABLE, initArguments } from "./scenario.js";
+import { AS_RUN, SCENARIO, SWEEP, SWEEP_IN_PAGE, TABLE } from "./scenario.js";
 
 const [built, site] = process.argv.slice(2);
 const here = path.dirname(url.fileURLToPath(import.meta.url));
 const AS_THEY_ARE = ["ask.js", "board.js", "curves.js", "draft.js", "editor.js", "elements.js", "icon.svg",
-  "lecture.js", "lesson.js", "playground.css", "program.js", "question.js", "scenario.js", "worker.js"];
+  "lecture.js", "lesson.js", "options.js", "playground.css", "program.js", "question.js", "scenario.js", "worker.js"];
 
 const read = (/** @type {string[]} */ ...parts) => fs.readFileSync(path.join(...parts), "utf8");
 const write = (/** @type {string} */ name, /** @type {string} */ text) => fs.writeFileSync(path.join(site, name), text);
@@ -86,14 +86,25 @@ function inside(page, name) {
   return page.slice(page.lastIndexOf(`<${name}>`) + name.length + 2, page.lastIndexOf(`</${name}>`));
 }
 
+/** The first scenario of the README, and the limits with which it is swept there. */
+function firstExample() {
+  const found = /```jsonc\n([^`]*)```[^]*?flatline sweep \S+ --within (\S+) --at-most (\S+)/
+    .exec(read(here, "../../README.md"));
+  if (!found) throw new Error("README.md: expected a scenario, and its sweep with --within and --at-most");
+  return found.slice(1);
+}
+
 async function curvesView() {
-  const scenario = (await flatline(initArguments())).out;
-  const { files } = await flatline(SWEEP_IN_PAGE, [PAGE, TABLE], [{ path: SCENARIO, content: new Blob([scenario]) }]);
+  const [scenario, within, atMost] = firstExample();
+  const limits = ["--within", within, "--at-most", atMost];
+  const { files } = await flatline([...SWEEP_IN_PAGE, ...limits], [PAGE, TABLE, AS_RUN],
+    [{ path: SCENARIO, content: new Blob([scenario]) }]);
   const [page, data] = ["first-report.html", "first-cells.csv"];
   write(page, files[PAGE]);
   write(data, files[TABLE]);
   return filled("curves.html", {
-    scenario: escaped(scenario), command: escaped(commandOf(SWEEP)), answer: contentOf(files[PAGE]), page, data,
+    scenario: escaped(scenario), command: escaped(commandOf([...SWEEP, ...limits])), within, atMost, page, data,
+    targets: escaped(JSON.stringify(JSON.parse(files[AS_RUN]).targets)), answer: contentOf(files[PAGE]),
   });
 }
 

@@ -3,16 +3,25 @@
 import { keepDraft, startingHash } from "./draft.js";
 import { Editor } from "./editor.js";
 import { byId, copyOnClick, offer, onDrop, setList, setText, showReport } from "./elements.js";
+import { argumentsIn, overriding, standingAlone, withStep, withoutOverriding } from "./options.js";
 import { load, run } from "./program.js";
-import { PAGE, commandOf, contentOf, optionsIn, questionIn } from "./question.js";
-import { SCENARIO, SWEEP, SWEEP_IN_PAGE, TABLE, hashOf, initArguments, linesIn, scenarioIn } from "./scenario.js";
+import { PAGE, commandOf, contentOf, questionIn, typedWords } from "./question.js";
+import {
+  AS_RUN, CONCLUSION, SCENARIO, SWEEP, SWEEP_IN_PAGE, TABLE, hashOf, initArguments, linesIn, scenarioIn,
+} from "./scenario.js";
+
+/** @typedef {import("./options.js").Options} Options */
 
 const TYPING_MS = 600;
 const MOST_KB = 200;
 
 const area = byId("curves-scenario", HTMLTextAreaElement);
 const editor = new Editor(area, byId("curves-lines", HTMLElement));
-const options = byId("curves-options", HTMLInputElement);
+const form = byId("curves-form", HTMLFormElement);
+const within = byId("curves-within", HTMLInputElement);
+const atMost = byId("curves-at-most", HTMLInputElement);
+const more = byId("curves-options", HTMLInputElement);
+const next = byId("curves-next", HTMLElement);
 const stop = byId("curves-stop", HTMLButtonElement);
 const steps = byId("curves-steps", HTMLElement);
 const status = byId("curves-status", HTMLElement);
@@ -26,10 +35,42 @@ const saving = byId("saving", HTMLElement);
 const savePage = byId("save-page", HTMLAnchorElement);
 const saveData = byId("save-data", HTMLAnchorElement);
 
-/** The page comes with the curves of the scenario that flatline init writes. */
-const first = { text: area.defaultValue, content: result.innerHTML, page: savePage.href, data: saveData.href };
+/** The page comes with the curves of the README's example. */
+const first = {
+  text: area.defaultValue, content: result.innerHTML, page: savePage.href, data: saveData.href,
+  options: { within: within.defaultValue, atMost: atMost.defaultValue, more: "" },
+  targets: JSON.parse(form.dataset.targets || "null"),
+};
 let running = new AbortController();
 let timer = 0;
+
+/** @returns {Options} */
+const options = () => ({ within: within.value.trim(), atMost: atMost.value.trim(), more: more.value.trim() });
+
+/** @param {Options} values */
+function setOptions(values) {
+  [within.value, atMost.value, more.value] = [values.within, values.atMost, values.more];
+}
+
+/**
+ * Shows what follows from the scenario and the options without a simulation.
+ * @param {string[] | null} targets
+ */
+function describe(targets = null) {
+  offer(byId("save-scenario", HTMLAnchorElement), standingAlone(editor.text, options(), targets, SWEEP));
+  const winning = overriding(options(), editor.text);
+  setText(byId("curves-overriding", HTMLElement), winning);
+  byId("curves-override", HTMLElement).hidden = !winning;
+}
+
+/** @param {string[]} step The options that the answer proposes. */
+function offerStep(step) {
+  const button = byId("curves-step", HTMLButtonElement);
+  const alone = withStep({ within: "", atMost: "", more: "" }, step);
+  setText(button, `Sweep with ${typedWords(argumentsIn(alone))}`);
+  button.onclick = () => replace(editor.text, withStep(options(), step));
+  next.hidden = false;
+}
 
 /**
  * Until there is a new answer, the old curves stay, but pale.
@@ -48,6 +89,7 @@ function tell(state, text) {
   setText(status, state === "failed" ? stale : state === "stopped" ? `${text} ${stale}` : text);
   showProblem(state === "failed" ? text : "");
   saving.hidden = state !== "answered";
+  next.hidden = true;
   setList(remarks, []);
 }
 
@@ -77,8 +119,8 @@ function supersede() {
 
 async function sweep() {
   const signal = supersede();
-  offer(byId("save-scenario", HTMLAnchorElement), editor.text);
-  setText(byId("curves-command", HTMLElement), commandOf(SWEEP));
+  describe(isExample() ? first.targets : null);
+  setText(byId("curves-command", HTMLElement), commandOf([...SWEEP, ...argumentsIn({ ...options(), more: "" })]));
   if (isExample()) {
     [savePage.href, saveData.href] = [first.page, first.data];
     showCurves(first.content);
@@ -89,9 +131,9 @@ async function sweep() {
   const stepTexts = [];
   const files = [{ path: SCENARIO, content: new Blob([editor.text]) }];
   try {
-    const more = optionsIn(options.value);
-    setText(byId("curves-command", HTMLElement), commandOf([...SWEEP, ...more]));
-    const request = { arguments: [...SWEEP_IN_PAGE, ...more], files, wanted: [PAGE, TABLE] };
+    const words = argumentsIn(options());
+    setText(byId("curves-command", HTMLElement), commandOf([...SWEEP, ...words]));
+    const request = { arguments: [...SWEEP_IN_PAGE, ...words], files, wanted: [PAGE, TABLE, CONCLUSION, AS_RUN] };
     const done = await run(request, signal, ({ step, share }) => {
       if (step) stepTexts.push(step);
       setText(steps, stepTexts.join(" "));
@@ -105,13 +147,16 @@ async function sweep() {
     offer(saveData, done.files[TABLE]);
     showCurves(contentOf(done.files[PAGE]));
     setList(remarks, [...stepTexts, ...done.remarks]);
+    describe(JSON.parse(done.files[AS_RUN]).targets);
+    const step = JSON.parse(done.files[CONCLUSION]).next;
+    if (step) offerStep(step.add);
   } catch (error) {
     tell("failed", /** @type {Error} */ (error).message);
   }
 }
 
-const isExample = () => editor.text === first.text && !options.value.trim();
-const hash = () => isExample() ? "" : hashOf(editor.text, options.value.trim());
+const isExample = () => hashOf(editor.text, options()) === hashOf(first.text, first.options);
+const hash = () => isExample() ? "" : hashOf(editor.text, options());
 
 function address() {
   const url = new URL(location.href);
@@ -128,7 +173,7 @@ function sweepSoon() {
   supersede();
   keepDraft("curves", hash());
   tell("working", "Simulating");
-  offer(byId("save-scenario", HTMLAnchorElement), editor.text);
+  describe();
   timer = setTimeout(() => {
     remember();
     sweep();
@@ -136,12 +181,14 @@ function sweepSoon() {
 }
 
 /**
- * Replaces the scenario. The browser's Back button brings the old one back.
+ * Replaces the scenario and the options. The browser's Back button brings the old ones back.
  * @param {string} text
+ * @param {Options} values
  */
-function replace(text) {
+function replace(text, values) {
   history.replaceState(null, "", address());
   editor.text = text;
+  setOptions(values);
   history.pushState(null, "", address());
   remember();
   sweep();
@@ -150,7 +197,8 @@ function replace(text) {
 /** @param {() => Promise<string>} source Gives a scenario, or throws an Error for the user. */
 async function startFrom(source) {
   try {
-    replace(await source());
+    const text = await source();
+    replace(text, withoutOverriding(options(), text));
   } catch (error) {
     showProblem(/** @type {Error} */ (error).message);
   }
@@ -181,16 +229,20 @@ function follow(followed) {
   }
   const asked = scenarioIn(followed);
   editor.text = asked.text ?? first.text;
-  options.value = asked.options;
+  setOptions(asked.text === null && !Object.values(asked.options).some(Boolean) ? first.options : asked.options);
   remember();
   if (!isExample()) result.replaceChildren();
   else load().catch(() => {}); // The first edit says what went wrong.
   sweep();
 }
 
-options.addEventListener("input", sweepSoon);
-// Enter would submit the form, and so write a new scenario.
-options.addEventListener("keydown", event => event.key === "Enter" && event.preventDefault());
+for (const field of [within, atMost, more]) {
+  field.addEventListener("input", sweepSoon);
+  // Enter would submit the form, and so write a new scenario.
+  field.addEventListener("keydown", event => event.key === "Enter" && event.preventDefault());
+}
+byId("curves-yield", HTMLButtonElement).addEventListener("click", () =>
+  replace(editor.text, withoutOverriding(options(), editor.text)));
 stop.addEventListener("click", () => {
   if (result.dataset.state === "stopped") {
     sweep();
@@ -201,7 +253,7 @@ stop.addEventListener("click", () => {
   }
 });
 area.addEventListener("input", sweepSoon);
-byId("curves-form", HTMLFormElement).addEventListener("submit", event => {
+form.addEventListener("submit", event => {
   event.preventDefault();
   startFrom(newScenario);
 });

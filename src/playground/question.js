@@ -99,23 +99,39 @@ export function argumentsOf({ product, nodes, interval, misses, machines, within
   const more = optionsIn(options);
   const words = ["tune", ...files.map(pathOf)];
   if (product) words.push(...(files.length > 0 ? ["--system", product] : [product]));
-  const settings = product === OWN_SERVICE ? { interval, misses, nodes, machines } : { nodes, machines };
+  // Files tell how the machines behave.
+  const settings = {
+    ...(product === OWN_SERVICE ? { interval, misses } : {}), nodes, ...(files.length === 0 ? { machines } : {}),
+  };
   for (const [name, value] of Object.entries(settings)) {
     if (value) words.push("--set", `${name}=${value}`);
   }
-  for (const [option, value] of [["--within", within], ["--survives", survives], ["--at-most", atMost]]) {
-    if (value) words.push(...(value.startsWith("-") ? [`${option}=${value}`] : [option, value]));
-  }
-  return [...words, ...more];
+  const limits = limitArguments([["--within", within], ["--survives", survives], ["--at-most", atMost]]);
+  return [...words, ...limits, ...more];
+}
+
+/**
+ * @param {string[][]} fields Each option with its value, which may be empty.
+ */
+export function limitArguments(fields) {
+  return fields.filter(([, value]) => value)
+    .flatMap(([option, value]) => value.startsWith("-") ? [`${option}=${value}`] : [option, value]);
+}
+
+/**
+ * As one types them into a shell.
+ * @param {string[]} words
+ */
+export function typedWords(words) {
+  const plain = /^[\w%+,./:@-][\w%+,./:=@-]*$/;
+  return words.map(word => plain.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`).join(" ");
 }
 
 /**
  * @param {string[]} words
  */
 export function commandOf(words) {
-  const plain = /^[\w%+,./:@-][\w%+,./:=@-]*$/;
-  const quoted = words.map(word => plain.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`);
-  return ["flatline", ...quoted].join(" ");
+  return typedWords(["flatline", ...words]);
 }
 
 /**

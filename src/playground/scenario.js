@@ -5,6 +5,9 @@ import { OUT } from "./question.js";
 export const SCENARIO = "scenario.json";
 export const TABLE = `${OUT}/cells.csv`;
 
+export const CONCLUSION = `${OUT}/conclusion.json`;
+export const AS_RUN = `${OUT}/scenario.json`;
+
 /** What a user types into a terminal. */
 export const SWEEP = ["sweep", SCENARIO];
 /** The same for a page, which is no terminal and has to find the results. */
@@ -18,19 +21,21 @@ export function initArguments(values = {}) {
 /**
  * The scenario stands behind the #, which a browser does not send to the server.
  * @param {string} text
- * @param {string} options Of sweep, as typed.
+ * @param {import("./options.js").Options} options
  */
-export function hashOf(text, options) {
-  return `#${new URLSearchParams({ scenario: text, ...(options ? { options } : {}) })}`;
+export function hashOf(text, { within, atMost, more }) {
+  const given = [["within", within], ["at-most", atMost], ["options", more]].filter(([, value]) => value);
+  return `#${new URLSearchParams([["scenario", text], ...given])}`;
 }
 
 /**
  * @param {string} hash
- * @returns {{text: string | null, options: string}} The text is null if the address holds none.
+ * @returns {{text: string | null, options: import("./options.js").Options}} The text is null if the address holds none.
  */
 export function scenarioIn(hash) {
   const parts = new URLSearchParams(hash.slice(1));
-  return { text: parts.get("scenario"), options: parts.get("options") || "" };
+  const [within, atMost, more] = ["within", "at-most", "options"].map(key => parts.get(key) || "");
+  return { text: parts.get("scenario"), options: { within, atMost, more } };
 }
 
 /**

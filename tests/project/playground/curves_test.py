@@ -5,6 +5,7 @@ import json
 import re
 import shlex
 import shutil
+from pathlib import Path
 
 from program import small
 from site_of_tests import STATE, PageTest, main
@@ -50,10 +51,37 @@ class CurvesTest(PageTest):
 class Desk(CurvesTest):
     size = (1280, 800)
 
-    def test_the_first_view_has_the_scenario_of_init_and_its_curves(self):
+    def test_the_first_view_has_the_example_of_the_readme(self):
         self.visit("")
-        self.assertEqual(self.scenario(), self.succeed("init", "-").out)
-        self.assert_same_as_terminal()
+        readme = (Path(__file__).parents[3] / "README.md").read_text()
+        self.assertIn(self.scenario(), readme)
+        self.assertIn(self.assert_same_as_terminal().out.splitlines()[0], readme)
+        self.assertLess(self.page.evaluate("document.getElementById('save-page').getBoundingClientRect().top"), 200)
+
+    def test_the_saved_scenario_has_the_limits(self):
+        for text in GRID, "// {\n" + GRID.replace("{", '{"targets": ["detection_time p99 <= 1s"],', 1):
+            self.visit("", scenario=text, within="6s", at_most="1/minute")
+            self.assertEqual(self.settled(), "answered")
+            alone = self.succeed("sweep", self.write("saved.json", self.saved("save-scenario")), "--summary",
+                                 COLUMNS="100000")
+            self.assertIn(self.text("#result h1"), alone.out)
+
+    def test_a_next_step_is_a_button(self):
+        self.visit("", scenario=GRID, within="1s", options="--axis timeout=3s,5s")
+        self.settled()
+        self.page.evaluate("document.getElementById('curves-step').click()")
+        self.assertEqual(self.settled(), "answered", self.text("#curves-problem"))
+        self.assertNotRegex(self.text("#result h1"), "^No ")
+        self.assertFalse(self.is_seen("#curves-step"))
+
+    def test_an_option_never_wins_over_the_editor_unseen(self):
+        self.visit("", scenario=GRID, options="--set loss=0.1 --prefer fast")
+        self.assertEqual(self.text("#curves-overriding"), "--set loss=0.1")
+        self.assertTrue(self.is_seen("#curves-yield"))
+        self.drop(self.write("other.json", GRID + "\n// another\n"))
+        self.until(f"{SCENARIO}.value.includes('another')")
+        self.assertEqual(self.text("#curves-command"), "flatline sweep scenario.json --prefer fast")
+        self.assertFalse(self.is_seen("#curves-yield"))
 
     def test_an_edit_shows_its_progress_and_its_curves(self):
         self.visit("")
@@ -77,7 +105,7 @@ class Desk(CurvesTest):
     def test_an_error_marks_its_line(self):
         self.visit("")
         good = self.scenario()
-        for old, new in (('"sigma": 0.6', '"sigma": "<b>wide"'), ('"duration"', '"duraton"'), ('"a": ', '"a" ')):
+        for old, new in (('"sigma": 1', '"sigma": "<b>wide"'), ('"link"', '"lnk"'), ('"watch": ', '"watch" ')):
             with self.subTest(new):
                 line = good[:good.index(old)].count("\n") + 1
                 self.assertEqual(self.edit(good.replace(old, new, 1)), "failed")
@@ -107,7 +135,8 @@ class Desk(CurvesTest):
         self.assertEqual(self.settled(), "answered")
         self.assertRegex(self.text("#result h1"), "^No setting")
         self.assertNotIn("-next", self.text("#result"))
-        self.set("curves-options", "--within 6s --at-most 1/minute")
+        for name, value in ("options", ""), ("within", "6s"), ("at-most", "1/minute"):
+            self.set(f"curves-{name}", value)
         self.assertEqual(self.settled(), "answered")
         self.assertRegex(self.text("#result h1"), "^Recommended")
         self.assertEqual(self.text("#curves-command"), "flatline sweep scenario.json --within 6s --at-most 1/minute")

@@ -80,6 +80,12 @@ class Files(PageTest):
         self.assertEqual(self.text("#ask-command"), "flatline tune lb.log --at-most 1/month")
         self.assertIn("HAProxy", self.text("#result"))
 
+    def test_a_file_takes_the_place_of_assumed_machines(self):
+        self.visit(product="haproxy", machines="calm", within="1m")
+        self.drop(self.write("ping.txt", ping(3000)))
+        self.assert_same_as_terminal()
+        self.assertFalse(self.page.evaluate("document.getElementById('ask-machines').checkVisibility()"))
+
     def test_fifty_megabytes(self):
         self.write("large.csv", table(1_450_000))
         self.assertGreater((self.folder / "large.csv").stat().st_size, 50e6)

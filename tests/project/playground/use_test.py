@@ -100,6 +100,22 @@ class Desk(PageTest):
         self.set("ask-product", "kubernetes")
         self.assertEqual(self.text("#ask-command"), "flatline tune kubernetes --set nodes=20 --within 90s")
 
+    def test_its_own_address_is_no_link(self):
+        self.visit()
+        self.set("ask-within", "90s")
+        self.settled()
+        self.page.evaluate("window.isOld = true")
+        self.page.call("Page.reload")
+        self.until("!window.isOld && document.readyState == 'complete'")
+        self.settled()
+        self.set("ask-product", "etcd")
+        self.assertEqual(self.text("#ask-command"), "flatline tune etcd --within 90s --at-most 1/month")
+
+    def test_a_question_can_be_stopped(self):
+        self.visit(product="consul", nodes="3000")
+        self.page.evaluate("document.getElementById('ask-stop').click()")
+        self.assertEqual((self.settled(), self.text("#ask-stop"), self.text("#result")), ("stopped", "Run again", ""))
+
     def test_a_wrong_field_takes_the_old_answer_away(self):
         self.visit()
         self.set("ask-within", "soon <b>")
