@@ -9,7 +9,16 @@ import { commandOf, limitArguments, optionsIn, typedWords } from "./question.js"
  */
 
 const FIELDS = /** @type {const} */ ([["--within", "within"], ["--at-most", "atMost"]]);
-const TARGETS = /(?<!\/\/.*)"targets"\s*:\s*(\[[^\]]*\]|"[^"]*")/;
+
+/**
+ * The scenario with blanks in place of its comments, so that places in both are the same.
+ * @param {string} scenario
+ */
+const withoutComments = scenario => scenario.replace(/"(?:[^"\\\n]|\\.)*"|\/\/.*|\/\*[^]*?\*\//g,
+  found => found.startsWith('"') ? found : found.replace(/[^\n]/g, " "));
+
+/** @param {string} scenario */
+const targetsIn = scenario => /"targets"\s*:\s*(\[[^\]]*\]|"[^"]*")/.exec(withoutComments(scenario));
 
 /**
  * Throws an Error for the user if a page cannot take them.
@@ -41,7 +50,13 @@ const changesScenario = ([option]) => option === "--axis" || option === "--set";
  * Two options with the same subject cannot stand side by side.
  * @param {string[]} group
  */
-const subjectOf = group => changesScenario(group) ? `${group[0]} ${(group[1] || "").split("=")[0]}` : group[0];
+function subjectOf(group) {
+  const [option, value = ""] = group;
+  if (changesScenario(group)) return `${option} ${value.split("=")[0]}`;
+  // A limit is on one state and measure: "p50 5s of dead", "1/day per cluster".
+  const measure = value.match(/\bof \w+|per cluster|\b(p\d+|mean|max)\b/g) || [];
+  return FIELDS.some(([name]) => name === option) ? [option, ...measure].join(" ") : option;
+}
 
 /**
  * What stands in the options, if they can be read.
@@ -61,7 +76,7 @@ function groupsIn({ more }) {
  * @param {string} scenario
  */
 export function overriding(options, scenario) {
-  const limits = TARGETS.test(scenario) ? argumentsIn({ ...options, more: "" }) : [];
+  const limits = targetsIn(scenario) ? argumentsIn({ ...options, more: "" }) : [];
   return typedWords([...limits, ...(groupsIn(options) || []).filter(changesScenario).flat()]);
 }
 
@@ -73,7 +88,7 @@ export function overriding(options, scenario) {
 export function withoutOverriding(options, scenario) {
   const groups = groupsIn(options);
   const more = groups ? typedWords(groups.filter(group => !changesScenario(group)).flat()) : options.more;
-  return TARGETS.test(scenario) ? { within: "", atMost: "", more } : { ...options, more };
+  return targetsIn(scenario) ? { within: "", atMost: "", more } : { ...options, more };
 }
 
 /**
@@ -87,24 +102,36 @@ export function withStep(options, step) {
   const out = { ...options };
   const kept = (groupsIn(options) || []).filter(group => !added.some(one => subjectOf(one) === subjectOf(group)));
   for (const [option, field] of FIELDS) {
-    const at = added.findIndex(group => group[0] === option && group.length === 2);
+    const own = options[field] && subjectOf([option, options[field]]);
+    const at = added.findIndex(group => group[0] === option && (!own || own === subjectOf(group)));
     if (at >= 0) out[field] = added.splice(at, 1)[0][1];
   }
   return { ...out, more: typedWords([...kept, ...added].flat()) };
 }
 
 /**
- * The scenario as a file that asks the same question. Its lines keep their numbers.
+ * Its lines keep their numbers.
+ * @param {string} scenario
+ * @param {string[]} targets
+ */
+function withTargets(scenario, targets) {
+  const entry = `"targets": ${JSON.stringify(targets)}`;
+  const own = targetsIn(scenario);
+  const at = own ? own.index : withoutComments(scenario).indexOf("{") + 1;
+  return scenario.slice(0, at) + (own ? entry + own[0].replace(/[^\n]/g, "") : ` ${entry},`) +
+    scenario.slice(at + (own ? own[0].length : 0));
+}
+
+/**
+ * The scenario as a file that asks the same question.
  * @param {string} scenario
  * @param {Options} options
  * @param {string[] | null} targets As the program has understood the limits. Null until it has answered.
  * @param {string[]} sweep The command without options.
  */
 export function standingAlone(scenario, options, targets, sweep) {
-  const entry = `"targets": ${JSON.stringify(targets)}`;
   const takesLimits = targets && (options.within || options.atMost);
-  const text = !takesLimits ? scenario : TARGETS.test(scenario) ? scenario.replace(TARGETS, () => entry)
-    : scenario.replace(/^(?:\s|\/\/.*|\/\*[^]*?\*\/)*\{/, opening => `${opening} ${entry},`);
+  const text = takesLimits ? withTargets(scenario, targets) : scenario;
   const rest = groupsIn(options) ? argumentsIn(takesLimits ? { ...options, within: "", atMost: "" } : options) : [];
   if (rest.length === 0) return text;
   return `${text.trimEnd()}\n// To repeat the answer: ${commandOf([...sweep, ...rest]).replace(/\s/g, " ")}\n`;

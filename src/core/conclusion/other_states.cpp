@@ -17,12 +17,12 @@ const Limit* unseen_miss(const Decision& d, const MeasuredSetting& setting) {
   return is_shown_limit(d.grid, limit) ? nullptr : &limit;
 }
 
-std::optional<std::string> deciding_state(const Decision& d) {
-  if (!d.chosen() || !d.asked.has_further_limits()) return std::nullopt;
+std::optional<std::size_t> deciding_limit(const Conclusion& d) {
+  if (!d.chosen() || !d.asked.has_further_limits() || answers_between(d)) return std::nullopt;
   const std::optional<Current> current = current_figures(d, d.grid);
   const MeasuredSetting& setting = is_met(*d.chosen()) && current ? *current->worst : *d.chosen();
   if (unseen_miss(d, setting) == nullptr) return std::nullopt;
-  return setting.by_limit[setting.judged.target].state();
+  return setting.judged.target;
 }
 
 Result<Grid> grid_of_state(const Decision& d, const std::string& state) {

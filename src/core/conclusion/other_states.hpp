@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "conclusion/choice/decision.hpp"
+#include "conclusion/conclusion.hpp"
 
 namespace flatline::conclusion {
 
@@ -13,8 +13,9 @@ namespace flatline::conclusion {
 /// figure is `by_limit[judged.target]`. Null if there is none.
 const Limit* unseen_miss(const Decision& decision, const MeasuredSetting& setting);
 
-/// The state of such a limit, if it decides: the choice misses it, or else the current setting.
-std::optional<std::string> deciding_state(const Decision& decision);
+/// Such a limit in Asked::limits, if it decides: the choice misses it, or else the current setting.
+/// Empty if the answer is a value between the listed ones, which has no figures in other states.
+std::optional<std::size_t> deciding_limit(const Conclusion& conclusion);
 
 // Each of these reads the table again, and fails as read_grid() does.
 

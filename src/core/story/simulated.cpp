@@ -4,6 +4,7 @@
 // give sentences that differ only in some pieces, and those become lists: "lose 1 % or 5 %".
 
 #include <algorithm>
+#include <set>
 
 #include "base/evenly.hpp"
 #include "base/rates.hpp"
@@ -189,6 +190,10 @@ Pieces loss_pieces(const world::Loss& loss) {
   return out;
 }
 
+double mean_delay_of(const world::LinkRule& rule) {
+  return rule.delay ? random::compile(*rule.delay).value().mean_seconds() : 0;
+}
+
 // What an entry of "links" changes.
 Pieces entry_pieces(const scenario::Scenario& scenario, const world::LinkRule& rule) {
   const auto who = [&](const std::vector<NodeId>& nodes) {
@@ -199,8 +204,7 @@ Pieces entry_pieces(const scenario::Scenario& scenario, const world::LinkRule& r
     changes.push_back({"use ", rule.transport == world::Transport::tcp ? "TCP" : "UDP"});
   if (rule.loss) append(changes.emplace_back(Pieces{"lose "}), loss_pieces(*rule.loss));
   if (rule.delay && rule.both_ways)
-    changes.push_back({"have a round trip of about ",
-                       round_time(2 * random::compile(*rule.delay).value().mean_seconds())});
+    changes.push_back({"have a round trip of about ", round_time(2 * mean_delay_of(rule))});
   if (rule.delay && !rule.both_ways) changes.push_back({"take ", format_length(*rule.delay)});
   if (rule.queue) changes.push_back({"have a queue"});
   Pieces out{rule.both_ways ? ". Between " : ". From ", who(rule.from),
@@ -212,25 +216,34 @@ Pieces entry_pieces(const scenario::Scenario& scenario, const world::LinkRule& r
   return changes.empty() ? Pieces() : out;
 }
 
-// Of many entries, those that lose most decide, and then the slowest.
+double mean_loss_of(const world::LinkRule& rule) {
+  if (!rule.loss || !rule.loss->bursts) return rule.loss ? rule.loss->probability : 0;
+  const auto& bursts = *rule.loss->bursts;
+  const double good_s = bursts.good_mean.seconds(), bad_s = bursts.bad_mean.seconds();
+  return good_s + bad_s > 0
+             ? (bursts.loss_good * good_s + bursts.loss_bad * bad_s) / (good_s + bad_s)
+             : bursts.loss_bad;
+}
+
+// Of many entries, those that lose most and the slowest decide.
 Pieces other_links(const scenario::Scenario& scenario) {
   constexpr std::size_t kMostEntries = 4;
   const std::vector<world::LinkRule>& all = scenario.world.links;
-  std::vector<std::pair<std::pair<double, double>, std::size_t>> ranked;
-  ranked.reserve(all.size());
-  for (const world::LinkRule& rule : all) {
-    const double loss = !rule.loss ? 0 : rule.loss->bursts ? 1 : rule.loss->probability;
-    const double delay_s = rule.delay ? random::compile(*rule.delay).value().mean_seconds() : 0;
-    ranked.push_back({{-loss, -delay_s}, ranked.size()});
+  std::set<std::size_t> named;
+  for (const auto badness : {mean_loss_of, mean_delay_of}) {
+    std::vector<std::pair<double, std::size_t>> ranked;
+    ranked.reserve(all.size());
+    for (const world::LinkRule& rule : all) ranked.emplace_back(-badness(rule), ranked.size());
+    std::ranges::sort(ranked);
+    if (all.size() > kMostEntries) ranked.resize(kMostEntries / 2);
+    for (const auto& [rank, entry] : ranked) {
+      if (rank < 0 || all.size() <= kMostEntries) named.insert(entry);
+    }
   }
-  std::ranges::sort(ranked);
-  ranked.resize(all.size() <= kMostEntries ? all.size() : kMostEntries - 1);
-  std::ranges::sort(ranked, {}, [](const auto& one) { return one.second; });
   Pieces out;
-  for (const auto& [rank, entry] : ranked) append(out, entry_pieces(scenario, all[entry]));
-  if (ranked.size() < all.size())
-    append(out, {". ", std::to_string(all.size() - ranked.size()),
-                 " further entries of links are not listed here"});
+  for (const std::size_t entry : named) append(out, entry_pieces(scenario, all[entry]));
+  if (named.size() < all.size())
+    append(out, {". The scenario has ", std::to_string(all.size()), " entries of links in all"});
   return out;
 }
 

@@ -294,7 +294,7 @@ class PanelMaker {
     if (has_curves_) out += " The lines of the mistake rate are measured between the points too.";
     out += std::string(has_curves_ ? " Other lines" : " Lines") + " join " +
            (joins_best_ ? "the best settings of each detector" : "points") +
-           " only where no step can lie between them.";
+           " only if their times are within 5 %, or their values within a factor of 2.";
     if (is_thinned_) out += " Of many settings an even sample is drawn.";
     std::set<std::string> sources;
     for (const PaperPoint& point : all_.points) {

@@ -85,8 +85,8 @@ class Statements(Pages):
     @slow
     def test_each_protocol_has_its_own_state_and_each_panel_its_own_bound(self):
         page = self.protocols().read_text()
-        self.assertRegex(page, r"whose state is first for gossip.* and swim, and suspected for push")
-        panels = re.findall(r'<svg [^>]*aria-label="push[^"]*loss 0\.5 %.*?</svg>', page, re.S)
+        self.assertRegex(page, r"whose state is first for Gossip.* and SWIM, and suspected for Push")
+        panels = re.findall(r'<svg [^>]*aria-label="Push[^"]*loss 0\.5 %.*?</svg>', page, re.S)
         self.assertGreater(len(panels), 1)
         for panel in panels:
             self.assertNotIn("the target", panel)

@@ -118,14 +118,6 @@ class Costs(Deciding):
         self.assertTrue(answer["choice"]["time_lost"]["is_upper_bound"])
 
     @slow
-    def test_two_sweeps_compare_their_losses(self):
-        waits = {"timeout": ["60s", "130s", "300s"]}
-        first, second = (self.weigh(job(HANGS, sweep=waits), "--false-alarm-costs", cost, "--crashes", "1/50d")
-                         for cost in ("1s", "1h"))
-        self.assertRegex(flowing(self.succeed("compare", first["folder"], second["folder"]).out),
-                         r"A's choice, timeout \w+ \w+, loses [\d.]+ % of the time in A, and [\d.]+ % in B")
-
-    @slow
     def test_restarts_agree_with_the_alarms_of_a_run(self):
         """With loss, racks and a monitor that pauses. A run sees over 500 restarts, so 15 % is over three sigma."""
         pause = {"mean_time_between": "6h", "length": LENGTH}

@@ -136,7 +136,7 @@ class GivenTables(Concluding):
                                              ("phi_normal", 6, "phi_normal.threshold=4", "met")])
         chart = (self.folder / "r/contenders.svg").read_text()
         self.assertEqual(chart.count('class="ring"'), 1)
-        self.assertIn(">threshold 4</text>", chart)
+        self.assertIn(">φ 4</text>", chart)
         text = self.summary("r", "--within", "6s", "--at-most", "1/month")
         self.assertIn("phi 2 4 s 40 10 missed", text)  # It is the quietest in time.
         self.assertEqual(self.contenders()[1][1::2], (5, "missed"))

@@ -164,8 +164,8 @@ class Scopes(ProgramTest):
         screen = flowing(self.sweep(6, "run"))
         self.check_sentences()
         self.check_readings()
-        self.assertRegex(screen, r"Setting: timeout 3.5 s. It misses a limit: in the state suspected and the worst "
-                                 r"group, lossy, it makes a false alarm about")
+        self.assertRegex(screen, r"Setting: timeout 3.5 s. It misses a limit: in the state suspected, for the worst "
+                                 r"group \(lossy\), it makes a false alarm about")
         self.assertIn("In the state suspected, the main cause of its false alarms: lost messages", screen)
         self.assertIn("state suspected, group lossy", self.page[self.page.index("<svg"):self.page.index("</svg>")])
         self.assertRegex(self.note, r"From 4 lossy nodes to boss/0, they lose (8|12) %")

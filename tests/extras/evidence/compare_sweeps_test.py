@@ -4,7 +4,7 @@
 import json
 
 from decisions import TARGETS, world
-from program import ProgramTest, flowing, main
+from program import ProgramTest, flowing, main, small
 from tiers import slow
 
 LINK = {"round_trip": "4ms", "jitter": "1ms", "loss": 0.01}
@@ -45,6 +45,15 @@ class TwoSweeps(ProgramTest):
         self.assertNotEqual(*rings)
         self.sweep(scenario, "--out", "again")
         self.assertIn("differ in their preference", flowing(self.succeed("compare", "r", "again").out))
+
+    @slow
+    def test_two_sweeps_with_costs_compare_their_losses(self):
+        hangs = {"stall": {"nodes": "worker", "mean_time_between": "1h", "length": {"exponential": {"mean": "10s"}}}}
+        name = self.write("job.json", small(faults=[hangs], down_to="1/year", sweep={"timeout": ["20s", "60s", "3m"]}))
+        for out, cost in ("cheap", "1s"), ("dear", "1h"):
+            self.succeed("sweep", name, "--false-alarm-costs", cost, "--crashes", "1/50d", "--summary", "--out", out)
+        self.assertRegex(flowing(self.succeed("compare", "cheap", "dear").out),
+                         r"A's choice, timeout \w+ \w+, loses [\d.]+ % of the time in A, and [\d.]+ % in B")
 
 
 if __name__ == "__main__":

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 #include "base/text.hpp"
 #include "conclusion/choice/choosing.hpp"
@@ -53,6 +54,19 @@ std::optional<std::vector<std::string>> own_values(const Decision& c) {
   return out;
 }
 
+// A current setting that no axis lists is known in another state only as far as limits judge it.
+std::optional<Current> in_state_of(const Grid& grid, const Decision& c) {
+  MeasuredSetting own = *c.current->worst;
+  own.time = own.rate = {};
+  for (const auto& [limit, figure] : std::views::zip(c.asked.limits, own.by_limit)) {
+    if (is_shown_limit(grid, limit))
+      (limit.is_rate() ? own.rate : own.time) = static_cast<const Figure&>(figure);
+  }
+  if (!own.time.scope || !own.rate.scope) return std::nullopt;
+  own.by_limit.clear();
+  return Current{c.current->name, own};
+}
+
 }  // namespace
 
 bool has_current_value(const Grid& grid, const MeasuredSetting& point, std::size_t parameter) {
@@ -88,6 +102,7 @@ std::optional<Unlisted> unlisted_current(const Decision& c) {
 
 std::optional<Current> current_figures(const Decision& c, const Grid& grid) {
   if (c.current && c.current->worst && &grid == &c.grid) return c.current;
+  if (c.current && c.current->worst) return in_state_of(grid, c);
   if (!c.grid.facts.has_current) return std::nullopt;
   for (const MeasuredSetting& setting : settings_of(grid)) {
     if (!is_current(c.grid, setting)) continue;

@@ -14,39 +14,28 @@
 namespace flatline::conclusion {
 namespace {
 
-struct SettingValues {
-  std::string text;
-  bool tell_detector = false;
-};
-
-SettingValues values_of(const Grid& grid, const MeasuredSetting& point) {
-  if (pulling_of(grid, point) != nullptr) return {counter_name(grid, point)};
-  const GridDetector& detector = grid.detectors[point.detector];
-  const bool is_only_phi = is_phi(detector) && std::ranges::count_if(grid.detectors, is_phi) == 1;
-  SettingValues out;
-  for (const std::size_t p : detector.named) {
-    const GridValue& value = grid.value_of(point, p);
-    const std::string& name = grid.table.parameters[p].name;
-    if (is_phi(detector) && name == "threshold") {
-      add_part(out.text, (is_only_phi ? "phi" : detector.name) + " " + exact_value(grid, p, value));
-      out.tell_detector = true;
-    } else {
-      add_part(out.text, knob_name(grid, p, value));
-      if (detector.name == "fixed_timeout" && name == "timeout") out.tell_detector = true;
-    }
-  }
-  return out;
-}
-
 // `joint` stands between the detector and its values.
 std::string name_with(const char* joint, const Grid& grid, const MeasuredSetting& point) {
   if (point.named) return point.named->name;
   const GridDetector& detector = grid.detectors[point.detector];
-  const SettingValues values = values_of(grid, point);
-  if (values.text.empty()) return detector_said(detector);
-  if (values.tell_detector || grid.detectors.size() == 1) return values.text;
-  return (pulling_of(grid, point) != nullptr ? detector.name : detector_said(detector)) + joint +
-         values.text;
+  if (pulling_of(grid, point) != nullptr)
+    return (grid.detectors.size() == 1 ? "" : detector.name + joint) + counter_name(grid, point);
+  const bool is_only_phi = is_phi(detector) && std::ranges::count_if(grid.detectors, is_phi) == 1;
+  std::string out;
+  bool has_detector = false;
+  for (const std::size_t p : detector.named) {
+    const GridValue& value = grid.value_of(point, p);
+    const std::string& name = grid.table.parameters[p].name;
+    if (is_phi(detector) && name == "threshold") {
+      add_part(out, (is_only_phi ? "phi" : detector.name) + " " + exact_value(grid, p, value));
+      has_detector = true;
+    } else {
+      add_part(out, knob_name(grid, p, value));
+      has_detector = has_detector || (detector.name == "fixed_timeout" && name == "timeout");
+    }
+  }
+  if (out.empty()) return detector_said(detector);
+  return has_detector || grid.detectors.size() == 1 ? out : detector_said(detector) + joint + out;
 }
 
 }  // namespace
@@ -79,10 +68,6 @@ std::string setting_name(const Grid& grid, const MeasuredSetting& point) {
 
 std::string name_in_sentence(const Grid& grid, const MeasuredSetting& point) {
   return name_with(" with ", grid, point);
-}
-
-std::string values_name(const Grid& grid, const MeasuredSetting& point) {
-  return values_of(grid, point).text;
 }
 
 void take_worst_groups(const Grid& grid, const std::vector<MeasuredSetting>& neighbours,

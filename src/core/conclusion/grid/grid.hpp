@@ -98,9 +98,6 @@ std::string setting_name(const Grid& grid, const MeasuredSetting& point);
 /// setting_name() for use within a sentence.
 std::string name_in_sentence(const Grid& grid, const MeasuredSetting& point);
 
-/// setting_name() without the detector. Empty if no value varies. REQUIRES: it is listed.
-std::string values_name(const Grid& grid, const MeasuredSetting& point);
-
 /// Gives a setting between listed ones the worst groups of these, as it may have that of any.
 void take_worst_groups(const Grid& grid, const std::vector<MeasuredSetting>& neighbours,
                        MeasuredSetting& point);

@@ -281,8 +281,10 @@ class PanelPainter {
   void add_curve(const ShownLine& line) {
     const std::size_t before = scene_.shapes.size();
     const bool is_thin = line.curve.empty() && !(curves_.reach > 0);
+    // A slide has no caption to say that a thin line only joins marks.
+    const ShapeRole joining = curves_.height ? ShapeRole::unbacked : ShapeRole::thin;
     for (const auto& run : paths_.runs_of(line))
-      add_path(run, is_thin ? ShapeRole::thin : ShapeRole::curve, line.series);
+      add_path(run, is_thin ? joining : ShapeRole::curve, line.series);
     lead_into_strip(line, scene_.shapes.size() > before
                               ? std::optional(scene_.shapes.back().points.back())
                               : std::nullopt);
@@ -357,11 +359,10 @@ class PanelPainter {
   }
 
   // Where each line is a detector or a protocol, the legend has named it.
-  [[nodiscard]] std::string name_on_front(const MeasuredSetting& point) const {
+  [[nodiscard]] std::string name_on_front(const MeasuredSetting& point,
+                                          bool has_interval = true) const {
     if (curves_.palette != Palette::detectors) return setting_name(grid_, point);
-    const std::optional<std::size_t> dial = grid_.detectors[point.detector].dial;
-    if (!dial) return point.is_listed ? values_name(grid_, point) : "";
-    return knob_name(grid_, *dial, value_in(grid_, point, *dial));
+    return plain_values(grid_, point, has_interval);
   }
 
   void label_answer() {
@@ -408,7 +409,8 @@ class PanelPainter {
   void label_bests() {
     for (const Placed& one : points_) {
       if (one.point != one.line->best || one.point == panel_.choice) continue;
-      for (const std::string& text : {name_on_front(*one.point), dial_label(grid_, *one.point)}) {
+      for (const std::string& text :
+           {name_on_front(*one.point, false), dial_label(grid_, *one.point)}) {
         if (text.empty() ||
             add_point_labels(scene_, placer_, {label_of(one, LabelRole::line_name, text)}))
           break;

@@ -85,6 +85,22 @@ std::string dial_label(const Grid& grid, const MeasuredSetting& point) {
          value_in(grid, point, *detector.dial).said;
 }
 
+std::string plain_values(const Grid& grid, const MeasuredSetting& point, bool has_interval) {
+  const GridDetector& detector = grid.detectors[point.detector];
+  std::string out;
+  for (const std::size_t p : detector.named) {
+    if (p != detector.dial && detector.dial && !has_interval) continue;
+    const bool is_phi = p == detector.dial && detector.kind.starts_with("phi_") &&
+                        grid.table.parameters[p].name == "threshold";
+    // Of a setting that is not listed, only the numbers are known.
+    if (point.named && !(value_in(grid, point, p).number > 0)) continue;
+    conclusion::add_part(
+        out, is_phi ? dial_label(grid, point) : knob_name(grid, p, value_in(grid, point, p)));
+  }
+  std::ranges::replace(out, '_', ' ');
+  return out;
+}
+
 std::string curves_heading(const Grid& grid) {
   return capitalised(alarm_word(grid)) + "s against " +
          (consequence_in(grid, grid.time_state).result != nullptr ? "failover" : "detection") +

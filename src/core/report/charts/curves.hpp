@@ -62,7 +62,7 @@ struct Curves {
   bool has_stops = false;  ///< A reader can step through the points of each line.
   Palette palette = Palette::lines;
   double most_height = HUGE_VAL;  ///< Of a panel, in pixels. A panel with many lines may need more.
-  std::optional<double> height;   ///< A panel has just this height, if it can.
+  std::optional<double> height;   ///< Of a slide. A panel has just this height, if it can.
   double most_rate = kAbsent;     ///< The axis ends here at the latest.
   /// Owns the points that combine the worst figures of all conditions. May be null.
   std::shared_ptr<const std::deque<MeasuredSetting>> worst_cases;
@@ -120,6 +120,9 @@ std::string unlisted_name(const Grid& grid, const MeasuredSetting& point);
 
 /// The value of the point's dial: "5 s". Empty if its detector has none.
 std::string dial_label(const Grid& grid, const MeasuredSetting& point);
+
+/// A setting of a detector that is named elsewhere: "election timeout 2 s, every 200 ms", "φ 8".
+std::string plain_values(const Grid& grid, const MeasuredSetting& point, bool has_interval);
 
 /// The parameter that varies along each line. REQUIRES: the panel has a detector.
 std::size_t dial_of(const Grid& grid, const ShownPanel& panel);

@@ -129,7 +129,9 @@ struct Focus {
       most_s = std::fmax(most_s, kBeyondInTime * point.time.mean);
       most_rate = std::fmax(most_rate, kAboveSetting * point.rate.mean);
     };
-    for (const Contender& one : contenders) hold(one.best);
+    for (const Contender& one : contenders) {
+      if (one.ground == whole.answer->choice.ground) hold(one.best);
+    }
     if (whole.current) hold(*whole.current->worst);
     if (answered(*whole.answer)) hold(*answered(*whole.answer));
   }
@@ -143,24 +145,45 @@ struct Focus {
     if (inside != points.begin()) points.erase(points.begin(), inside - 1);
   }
 
+  [[nodiscard]] bool shows(const ShownLine& line) const {
+    return line.curve.size() > 1 ||
+           std::ranges::any_of(line.points, [&](const MeasuredSetting* one) {
+             return !(one->rate.mean > most_rate);
+           });
+  }
+
   void cut(ShownLine& line) const {
     cut(line.points, [](const MeasuredSetting* one) -> const MeasuredSetting& { return *one; });
     cut(line.curve, [](const MeasuredSetting& one) -> const MeasuredSetting& { return one; });
   }
 };
 
-// The settings of a contender that send as often as its best one, so that its line has one load.
-conclusion::Candidates at_interval_of(const Grid& grid, const MeasuredSetting& best,
-                                      const std::deque<MeasuredSetting>& settings) {
-  const std::optional<std::size_t> interval = interval_of(grid, best);
-  const bool is_held = interval && interval != grid.detectors[best.detector].dial;
-  conclusion::Candidates own;
-  for (const MeasuredSetting& point : settings) {
-    if (point.detector == best.detector &&
-        (!is_held || grid.id_of(point, *interval) == grid.id_of(best, *interval)))
-      own.push_back(&point);
-  }
+// The settings of one detector that send as often as `other`. All of them if its interval is fixed,
+// or follows its wait.
+conclusion::Candidates at_interval_of(const Grid& grid, const MeasuredSetting& other,
+                                      conclusion::Candidates own) {
+  std::erase_if(own, [&](const MeasuredSetting* point) {
+    const std::optional<std::size_t> interval = interval_of(grid, *point);
+    return interval && interval != grid.detectors[point->detector].dial &&
+           in_digits(value_in(grid, *point, *interval).number, 9) !=
+               in_digits(value_in(grid, other, *interval).number, 9);
+  });
   return own;
+}
+
+// A line has one interval, and so one load. Detectors of the recommended protocol share that of the
+// answer, because a shorter one would make a detector look better than it is.
+conclusion::Candidates settings_on_line(const Conclusion& c, const MeasuredSetting& best,
+                                        const std::deque<MeasuredSetting>& settings) {
+  conclusion::Candidates all = conclusion::candidates_in(settings);
+  std::erase_if(all,
+                [&](const MeasuredSetting* point) { return point->detector != best.detector; });
+  const MeasuredSetting& answer = answers_between(c) ? *c.unlisted() : *c.choice.best;
+  const bool is_rival =
+      !compares_protocols(c.grid) || protocol_of(c.grid, best) == protocol_of(c.grid, answer);
+  conclusion::Candidates own =
+      is_rival ? at_interval_of(c.grid, answer, all) : conclusion::Candidates();
+  return own.empty() ? at_interval_of(c.grid, best, all) : own;
 }
 
 FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
@@ -170,7 +193,7 @@ FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
   std::vector<ShownLine> lines;
   const MeasuredSetting* choice = answers_between(c) ? &*c.unlisted() : nullptr;
   for (const Contender& one : contenders) {
-    const conclusion::Candidates own = at_interval_of(c.grid, one.best, *settings);
+    const conclusion::Candidates own = settings_on_line(c, one.best, *settings);
     const auto found = std::ranges::find(own, one.best.index, &MeasuredSetting::index);
     const MeasuredSetting* const best = found == own.end() ? nullptr : *found;
     if (choice == nullptr && one.best.index == c.choice.best->index) choice = best;
@@ -180,9 +203,12 @@ FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
     if (one.ground != c.choice.ground || answers_between(c)) line.best = nullptr;
     if (c.by_condition.empty()) follow_curves(c, own, line);
     focus.cut(line);
-    if (whole.current && one.best.detector == 0) line.name += " (current)";
+    if (whole.current && one.best.detector == 0 &&
+        !at_interval_of(c.grid, *whole.current->worst, own).empty())
+      line.name += " (current)";
     if (const std::string load = load_words(line.points); !load.empty()) line.name += ", " + load;
-    line.name += why_without_line(best);
+    const std::string reason = why_without_line(&one.best);
+    line.name += reason.empty() && !focus.shows(line) ? " (off the chart)" : reason;
     if (answers_between(c) && choice->detector == one.best.detector) {
       line.points.push_back(choice);
       line.apart.push_back(choice);
@@ -192,7 +218,7 @@ FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
   FrontChart out{
       "contenders.svg", "The best of each " + kind,
       "Each line shows the fewest false alarms of one " + kind +
-          " at the interval of its best setting, as far as they bear on the decision.",
+          " at one interval, as far as they bear on the decision.",
       fronts_in_one_panel(whole, std::move(lines), choice, contenders.size(), focus.most_rate),
       true};
   out.curves.worst_cases = settings;

@@ -121,6 +121,8 @@ std::string detector_title(const GridDetector& detector) {
 
 std::string contender_name(const Grid& grid, std::size_t detector) {
   const GridDetector& own = grid.detectors[detector];
+  // The detectors beside it judge the same pings, so the protocol's name alone would not tell.
+  if (is_counter(grid, own) && own.name == "pull") return "Pull with counted failures";
   const bool has_other_phi = std::ranges::any_of(grid.detectors, [&](const GridDetector& one) {
     return one.kind.starts_with("phi_") && one.kind != own.kind;
   });

@@ -5,6 +5,7 @@
 
 #include "base/words.hpp"
 #include "conclusion/choice/choosing.hpp"
+#include "conclusion/other_states.hpp"
 #include "report/text/alarm_words.hpp"
 #include "report/text/comparison_words.hpp"
 #include "report/text/conclusion_words.hpp"
@@ -13,13 +14,29 @@
 namespace flatline::report {
 namespace {
 
-// The answer names protocols as the scenario does, but an audience has not read that.
+std::string plain_name(const Grid& grid, const MeasuredSetting& point) {
+  constexpr std::string_view kTimeout = "timeout ", kPhi = "\u03c6 ";
+  const std::string name = contender_name(grid, point.detector),
+                    values = plain_values(grid, point, true);
+  if (grid.detectors[point.detector].label == "fixed_timeout" && values.starts_with(kTimeout))
+    return name + " of " + values.substr(kTimeout.size());
+  if (values.starts_with(kPhi)) return name + " (threshold " + values.substr(kPhi.size()) + ")";
+  return name + (values.empty() ? "" : " (" + values + ")");
+}
+
+// The answer names detectors and protocols as the scenario does, but an audience has not read that.
 std::string slide_title(const Conclusion& c, const std::string& headline) {
-  if (!compares_protocols(c.grid) || !recommends(c)) return headline;
-  const MeasuredSetting& chosen = *c.chosen();
-  const std::string values = chosen.is_listed ? values_name(c.grid, chosen) : "";
+  const MeasuredSetting& answer = *answered(c);
+  if (answers_between(c) && !is_beyond_record(c.grid, c.asked, c.choice))
+    return "Recommended: " + plain_name(c.grid, answer);
+  // A measured curve may pass through the limits between two listed settings.
+  if (c.choice.ground == Ground::nearest && !c.is_searched() && !c.keeps_unlisted)
+    return "No listed setting meets your limits";
+  const bool is_plain =
+      !compares_protocols(c.grid) && c.grid.detectors[answer.detector].name == "fixed_timeout";
+  if (is_plain || !recommends(c)) return headline;
   return (keeps_current(c) ? "Keep the current setting: " : "Recommended: ") +
-         contender_name(c.grid, chosen.detector) + (values.empty() ? "" : " (" + values + ")");
+         plain_name(c.grid, answer);
 }
 
 std::string load_in_place_of(const MeasuredSetting& own, const MeasuredSetting& other) {
@@ -56,13 +73,22 @@ std::string slide_lead(const Conclusion& c) {
         (changes_load ? ", " + load_in_place_of(chosen, *current->worst) : "") + "."));
     if (compares_protocols(c.grid)) add_rivals(c, out);
   }
-  if (!compares_protocols(c.grid)) out.add(comparison_sentence(c));
+  if (!recommends(c) && !answers_between(c))
+    out.add("The nearest is " + plain_name(c.grid, *c.chosen()) + ".");
+  if (const auto current = current_figures(c, c.grid);
+      current && unseen_miss(c, *current->worst) != nullptr)
+    out.add("The current setting fails where this chart cannot show it. " +
+            unseen_miss_sentence(c, *current->worst));
+  if (!compares_protocols(c.grid))
+    out.add(comparison_sentence(
+        c, [&](std::size_t detector) { return contender_name(c.grid, detector); }));
   return out.text();
 }
 
 }  // namespace
 
 // A wider slide has smaller letters on the wall, so this takes the narrowest on which all fits.
+// Its height grows with its width, and what a panel needs does not.
 Svg slide_of(const Conclusion& conclusion, Curves curves, const std::string& headline,
              const std::string& caption) {
   constexpr double kNarrowest = 800, kStep = 160, kMargin = 16, kLine = 17;

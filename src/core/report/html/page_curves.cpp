@@ -207,7 +207,8 @@ Chart curves_chart(const Curves& curves, const std::string& file, const std::str
 }
 
 const Grid& deciding_grid(const Report& report) {
-  const std::string state = deciding_state(report.conclusion).value_or("");
+  const std::optional<std::size_t> limit = deciding_limit(report.conclusion);
+  const std::string state = limit ? report.conclusion.chosen()->by_limit[*limit].state() : "";
   const auto found = std::ranges::find(report.judged_states, state, &Grid::state);
   return found == report.judged_states.end() ? report.conclusion.grid : *found;
 }

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "base/evenly.hpp"
+#include "conclusion/choice/choosing.hpp"
 #include "report/html/page.hpp"
 #include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
@@ -20,6 +21,15 @@ struct RowColumn {
   std::function<std::string(const Row&, std::size_t)> text;
   bool is_optional = true;
 };
+
+// It stands in the row of the setting's rate, although another state may be the one that fails.
+std::string verdict_of_row(const Conclusion& c, const MeasuredSetting& point) {
+  const std::size_t limit = point.judged.target;
+  const conclusion::Figure& judged = !point.by_limit.empty()         ? point.by_limit[limit]
+                                     : c.asked.limits[limit].is_rate() ? point.rate : point.time;
+  const bool is_elsewhere = !is_met(point) && judged.scope && judged.state() != point.rate.state();
+  return std::string(verdict_name(point.judged.verdict)) + (is_elsewhere ? " in " + judged.state() : "");
+}
 
 std::vector<RowColumn> columns_of(const Report& report,
                                   const std::map<std::size_t, const MeasuredSetting*>& points) {
@@ -41,7 +51,8 @@ std::vector<RowColumn> columns_of(const Report& report,
        [&](const Row&, std::size_t i) {
          const auto point = points.find(i);
          const bool is_judged = point != points.end() && !report.conclusion.asked.limits.empty();
-         return std::string(is_judged ? verdict_name(point->second->judged.verdict) : "");
+         if (!is_judged) return std::string();
+         return verdict_of_row(report.conclusion, *point->second);
        },
        true},
       {"state",

@@ -140,7 +140,7 @@ void FigureColumn::choose_time_unit(const Conclusion& c, const MeasuredSetting& 
     if (row.is_listed() && dial && c.grid.table.parameters[*dial].is_time)
       waits.push_back(c.grid.value_of(row.at, *dial).number);
   }
-  for (const TimeUnit* unit = typed; unit != nullptr && unit != kTableUnits.end(); ++unit) {
+  for (const TimeUnit* unit = typed; unit != nullptr && unit <= &kTableUnits.back(); ++unit) {
     if (own_s >= least_in(*unit) * unit->seconds && own_s < kMostInUnit * unit->seconds &&
         (unit->seconds <= 1 || fit(waits, *unit))) {
       of_time_ = *unit;

@@ -18,7 +18,8 @@ bool is_plain_phi(const GridDetector& detector) {
 }
 
 // All kinds of phi together are "phi". Of many others, only their number is said.
-std::vector<std::string> names_of(const Grid& grid, const Detectors& some) {
+std::vector<std::string> names_of(const Grid& grid, const Detectors& some,
+                                  const std::function<std::string(std::size_t)>& name_of) {
   constexpr std::size_t kMostNamed = 3;
   const auto is_phi = [&](std::uint32_t d) { return is_plain_phi(grid.detectors[d]); };
   const bool has_all_phi =
@@ -28,6 +29,7 @@ std::vector<std::string> names_of(const Grid& grid, const Detectors& some) {
     const GridDetector& own = grid.detectors[d];
     const std::string name = is_phi(d) && has_all_phi      ? "phi"
                              : own.name == "fixed_timeout" ? "a fixed timeout"
+                             : name_of                     ? name_of(d)
                                                            : detector_said(own);
     if (std::ranges::count(names, name) == 0) names.push_back(name);
   }
@@ -41,7 +43,8 @@ std::string with_verb(const std::vector<std::string>& names, const char* one, co
 
 }  // namespace
 
-std::string comparison_sentence(const Conclusion& c) {
+std::string comparison_sentence(const Conclusion& c,
+                                const std::function<std::string(std::size_t)>& name_of) {
   const Comparison comparison = c.alternatives.comparison;
   if (comparison.others.empty()) return "";
   const Grid& grid = c.grid;
@@ -50,9 +53,9 @@ std::string comparison_sentence(const Conclusion& c) {
     for (const Compared& one : comparison.others) {
       if (one.result >= first && one.result <= last) out.push_back(one.detector);
     }
-    return names_of(grid, out);
+    return names_of(grid, out, name_of);
   };
-  const std::string base = names_of(grid, {comparison.base}).front();
+  const std::string base = names_of(grid, {comparison.base}, name_of).front();
   const std::string& condition = grid.conditions[c.choice.best->condition];
   const std::string than = " than " + base + (condition.empty() ? " here" : " with " + condition);
   const std::string alarms = alarm_word(grid) + "s";

@@ -176,8 +176,11 @@ void add_worst_group(const Conclusion& c, const MeasuredSetting& best, Conclusio
   const auto is_unknown = [](const MeasuredSetting& one) {
     return one.rate.group().empty() && one.rate.is_range();
   };
-  // A value between the listed ones was measured only for its worst group.
-  const double average = answers_between(c) ? kAbsent : best.average;
+  // A value between the listed ones was measured only for its worst group. Below the rates
+  // of several states, one average would not tell which it belongs to.
+  const double average = answers_between(c) || (c.asked.has_further_limits() && grid.names_states)
+                             ? kAbsent
+                             : best.average;
   if (grid.has_worst_groups && std::ranges::any_of(shown, is_unknown))
     return out.cautions.add(unknown_group_sentence(average, grid.period));
   SharedScope scope(grid);
@@ -221,13 +224,13 @@ void add_nodes(const Conclusion& c, const MeasuredSetting& best, ConclusionWords
   is_asked || best.watched > kMany ? out.add_minor(whole) : out.details.add(whole);
 }
 
-// If the setting misses a limit on false alarms, the cause is that of the alarms which break it.
+// The cause is that of the false alarms whose limit decides.
 void add_main_cause(const Conclusion& c, const MeasuredSetting& best, ConclusionWords& out) {
   const Grid& grid = c.grid;
-  const Limit* const miss = unseen_miss(c, best);
+  const std::optional<std::size_t> limit = deciding_limit(c);
   const conclusion::LimitFigure of =
-      miss != nullptr && miss->is_rate()
-          ? best.by_limit[best.judged.target]
+      limit && c.asked.limits[*limit].is_rate()
+          ? best.by_limit[*limit]
           : conclusion::LimitFigure{best.rate, best.cause_share, best.cause};
   if (!(of.cause_share > 0)) return;
   const std::string alarms = alarm_word(grid) + "s", &cause = grid.table.causes[of.cause];

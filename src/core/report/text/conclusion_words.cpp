@@ -11,6 +11,7 @@
 #include "conclusion/choice/current.hpp"
 #include "conclusion/choice/shortlist.hpp"
 #include "conclusion/grid/grid_roles.hpp"
+#include "conclusion/other_states.hpp"
 #include "report/text/alarm_words.hpp"
 #include "report/text/change_words.hpp"
 #include "report/text/comparison_words.hpp"
@@ -290,6 +291,8 @@ class ConclusionWriter {
     answer.add(introduction(best));
     answer.add(groups_sentence(best));
     (shows_all_limits(c_) ? figures : answer).add(unseen_miss_sentence(c_, told));
+    if (const auto limit = deciding_limit(c_); limit && is_met(told))
+      figures.add(capitalised(figure_clause(c_, told, *limit)) + ".");
     // A table has no intervals, so the answer shows the one that leaves the verdict open.
     const bool is_open = choice_.ground == Ground::open && !c_.unlisted() && !c_.keeps_unlisted;
     const bool is_rate = is_open && c_.asked.limits[best.judged.target].is_rate();

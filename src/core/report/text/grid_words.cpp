@@ -103,23 +103,26 @@ GridValue value_in(const Grid& grid, const MeasuredSetting& point, std::size_t p
           parameter_value(grid.table.parameters[parameter], text)};
 }
 
+std::string figure_clause(const Conclusion& c, const MeasuredSetting& point, std::size_t limit) {
+  const Limit& own = c.asked.limits[limit];
+  const conclusion::Figure& figure = point.by_limit[limit];
+  if (!figure.has_mean() && !figure.has_hi()) return "";
+  const std::string lead = scope_lead(c.grid, figure) + "it ";
+  if (!own.is_rate())
+    return lead + consequence_in(c.grid, figure.state())
+                      .within(std::string(time_part(own.measure).crashes),
+                              format_detection_time(figure, own.most), false);
+  return lead + "makes a " + alarm_word(c.grid) + " " + rate_phrase(own.period, figure) +
+         (own.measure == Measure::alarms_of_cluster ? " in the cluster" : "");
+}
+
 std::string unseen_miss_sentence(const Conclusion& c, const MeasuredSetting& point) {
-  const Grid& grid = c.grid;
   const Limit* const limit = unseen_miss(c, point);
   if (limit == nullptr) return "";
-  const conclusion::Figure& figure = point.by_limit[point.judged.target];
-  const std::string verdict =
-      point.judged.verdict == Verdict::missed ? "It misses a limit" : "One limit is not proved";
-  if (!figure.has_mean() && !figure.has_hi())
-    return verdict + ": " + limit_words(grid, *limit) + ".";
-  const std::string what =
-      limit->is_rate()
-          ? "it makes a " + alarm_word(grid) + " " + rate_phrase(limit->period, figure) +
-                (limit->measure == Measure::alarms_of_cluster ? " in the cluster" : "")
-          : "it " + consequence_in(grid, figure.state())
-                        .within(std::string(time_part(limit->measure).crashes),
-                                format_detection_time(figure, limit->most), false);
-  return verdict + ": " + scope_lead(grid, figure) + what + ".";
+  const std::string figure = figure_clause(c, point, point.judged.target);
+  return (point.judged.verdict == Verdict::missed ? "It misses a limit: "
+                                                  : "One limit is not proved: ") +
+         (figure.empty() ? limit_words(c.grid, *limit) : figure) + ".";
 }
 
 std::string load_words(const std::vector<const MeasuredSetting*>& points) {

@@ -26,6 +26,11 @@ bool has_two_states(const Grid& grid);
 /// The value of a parameter, also of a setting that is not listed.
 GridValue value_in(const Grid& grid, const MeasuredSetting& point, std::size_t parameter);
 
+/// What one limit judges of a setting: "in the state dead, it makes a false alarm once a year".
+/// Empty if that is unknown. REQUIRES: Asked::has_further_limits().
+std::string figure_clause(const Conclusion& conclusion, const MeasuredSetting& point,
+                          std::size_t limit);
+
 /// "It misses a limit: in the state dead, ...". Empty without an unseen_miss().
 std::string unseen_miss_sentence(const Conclusion& conclusion, const MeasuredSetting& point);
 

@@ -13,10 +13,8 @@ bool holds_for_any_group(const conclusion::Figure& figure) {
 }  // namespace
 
 std::string scope_lead(const Grid& grid, const conclusion::Figure& figure) {
-  std::vector<std::string> parts;
-  if (grid.names_states && !figure.state().empty()) parts.push_back("the state " + figure.state());
-  if (!figure.group().empty()) parts.push_back("the worst group, " + figure.group());
-  return parts.empty() ? "" : "in " + joined(parts, " and ") + ", ";
+  return state_lead(grid, figure) +
+         (figure.group().empty() ? "" : "for the worst group (" + figure.group() + "), ");
 }
 
 std::string state_lead(const Grid& grid, const conclusion::Figure& figure) {

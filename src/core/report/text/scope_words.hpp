@@ -9,7 +9,7 @@
 
 namespace flatline::report {
 
-/// Begins a clause: "in the state dead and the worst group, bad, ". Empty if there is only one
+/// Begins a clause: "in the state dead, for the worst group (bad), ". Empty if there is only one
 /// state to mean, and no group fares worse.
 std::string scope_lead(const Grid& grid, const conclusion::Figure& figure);
 
