@@ -64,7 +64,7 @@ def outputs(program: str, case: Case, seconds: int) -> Optional[dict[str, str]]:
                 return None
             texts[words[0]] = f"{done.stdout}{done.stderr}exit code {done.returncode}"
         for path in sorted(Path(folder).rglob("[!.]*.*")):
-            texts[str(path.relative_to(folder))] = path.read_text(encoding="utf-8")
+            texts[str(path.relative_to(folder))] = path.read_text("utf-8", "backslashreplace")  # Some are PNG.
     return {name: VOLATILE.sub("", text) for name, text in texts.items()}
 
 

@@ -32,7 +32,8 @@ class CurvesTest(PageTest):
     def in_terminal(self, *more):
         self.write("scenario.json", self.saved("save-scenario"))
         shutil.rmtree(self.folder / "flatline-answer", ignore_errors=True)
-        return self.flatline(*shlex.split(self.text("#curves-command"))[1:], *more, COLUMNS="100000")
+        _, command, scenario, *options = shlex.split(self.text("#curves-command"))
+        return self.flatline(command, scenario, *more, *options, COLUMNS="100000")
 
     def assert_same_as_terminal(self):
         self.assertEqual(self.settled(), "answered", self.text("#curves-problem"))
@@ -133,12 +134,12 @@ class Desk(CurvesTest):
     def test_options_set_the_limits_and_travel_with_the_link(self):
         self.visit("", scenario=GRID, options="--within 1s")
         self.assertEqual(self.settled(), "answered")
-        self.assertRegex(self.text("#result h1"), "^No setting")
+        self.assertRegex(self.text("#result h1"), "^No listed setting")
         self.assertNotIn("-next", self.text("#result"))
         for name, value in ("options", ""), ("within", "6s"), ("at-most", "1/minute"):
             self.set(f"curves-{name}", value)
         self.assertEqual(self.settled(), "answered")
-        self.assertRegex(self.text("#result h1"), "^Recommended")
+        self.assertRegex(self.text("#result h1"), "^Keep your current setting")
         self.assertEqual(self.text("#curves-command"), "flatline sweep scenario.json --within 6s --at-most 1/minute")
 
     def test_long_work_shows_its_forecast_and_can_be_stopped(self):

@@ -54,6 +54,16 @@ std::string settings_left_out(const Curves& curves) {
       .text();
 }
 
+std::string state_sentence(const Grid& grid) {
+  if (grid.state == "suspected" || state_in_words(grid.state).empty()) return "";
+  return " A node counts as dead when " +
+         (grid.state == "majority" ? "more than half of its monitors mark it dead"
+          : grid.state == "first"  ? "any of its monitors marks it dead"
+          : grid.state == "all"    ? "all of its monitors mark it dead"
+                                   : state_in_words(grid.state)) +
+         ".";
+}
+
 }  // namespace
 
 std::string point_tip(const Curves& curves, const MeasuredSetting& point, const std::string& name) {
@@ -171,14 +181,7 @@ std::string curves_caption(const Curves& curves) {
            (grid.is_estimated ? "make too few " + alarm_word(grid) + "s to plot"
                               : "made no " + alarm_word(grid)) +
            ", and the strip says what that proves.";
-  if (grid.state != "suspected" && !state_in_words(grid.state).empty())
-    out += " A node counts as dead when " +
-           (grid.state == "majority" ? "more than half of its monitors mark it dead"
-            : grid.state == "first"  ? "any of its monitors marks it dead"
-            : grid.state == "all"    ? "all of its monitors mark it dead"
-                                     : state_in_words(grid.state)) +
-           ".";
-  return out + settings_left_out(curves);
+  return out + state_sentence(grid) + settings_left_out(curves);
 }
 
 }  // namespace flatline::report

@@ -16,6 +16,7 @@
 #include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/rough_rates.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::report {
 namespace {

@@ -181,6 +181,7 @@ std::string tables_html(const Grid& grid, const GridTables& tables, const std::s
                         const std::string& heading) {
   if (tables.tables.empty()) return "";
   std::vector<Tile> tiles;
+  tiles.reserve(tables.tables.size());
   for (const GridTable& table : tables.tables)
     tiles.push_back({table.condition, grid_table_html(table)});
   return section_opening(id, heading) + "<figure id=\"" + id + "\">\n" +

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/rates.hpp"
+#include "base/text.hpp"
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/other_states.hpp"
 #include "report/text/alarm_words.hpp"
