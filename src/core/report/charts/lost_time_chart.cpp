@@ -7,6 +7,7 @@
 #include "conclusion/choice/shortlist.hpp"
 #include "conclusion/grid/grid_roles.hpp"
 #include "report/text/cost_words.hpp"
+#include "report/text/grid_words.hpp"
 #include "report/text/robustness_words.hpp"
 
 namespace flatline::report {
@@ -41,7 +42,7 @@ std::optional<LineChart> lost_time_chart(const Conclusion& c) {
   if (!dial || line.size() < 2 || !std::isfinite(c.grid.value_of(best, *dial).number))
     return std::nullopt;
   const auto wait_of = [&](const MeasuredSetting& one) {
-    return one.named ? one.named->numbers[*dial] : c.grid.value_of(one, *dial).number;
+    return value_in(c.grid, one, *dial).number;
   };
   const ShortRow* const now = row_with(c.alternatives.shortlist, Role::now);
   const bool shows_now = now != nullptr && !keeps_current(c) && now->at.detector == best.detector &&

@@ -62,10 +62,10 @@ void add_rivals(const Conclusion& c, Sentences& out) {
 }
 
 std::string slide_lead(const Conclusion& c) {
+  const std::optional<Current> current = current_figures(c, c.grid);
   Sentences out;
   if (recommends(c)) {
     const MeasuredSetting& chosen = *c.chosen();
-    const std::optional<Current> current = current_figures(c, c.grid);
     const bool changes_load =
         current && (is_cheaper(chosen, *current->worst) || is_cheaper(*current->worst, chosen));
     out.add(capitalised(
@@ -75,8 +75,7 @@ std::string slide_lead(const Conclusion& c) {
   }
   if (!recommends(c) && !answers_between(c))
     out.add("The nearest is " + plain_name(c.grid, *c.chosen()) + ".");
-  if (const auto current = current_figures(c, c.grid);
-      current && unseen_miss(c, *current->worst) != nullptr)
+  if (current && unseen_miss(c, *current->worst) != nullptr)
     out.add("The current setting fails where this chart cannot show it. " +
             unseen_miss_sentence(c, *current->worst));
   if (!compares_protocols(c.grid))

@@ -10,6 +10,10 @@ bool holds_for_any_group(const conclusion::Figure& figure) {
   return figure.group().empty() && !figure.has_mean();
 }
 
+bool needs_state(const Grid& grid, const conclusion::Figure& figure) {
+  return grid.names_states && !figure.state().empty();
+}
+
 }  // namespace
 
 std::string scope_lead(const Grid& grid, const conclusion::Figure& figure) {
@@ -18,12 +22,11 @@ std::string scope_lead(const Grid& grid, const conclusion::Figure& figure) {
 }
 
 std::string state_lead(const Grid& grid, const conclusion::Figure& figure) {
-  return grid.names_states && !figure.state().empty() ? "in the state " + figure.state() + ", "
-                                                      : "";
+  return needs_state(grid, figure) ? "in the state " + figure.state() + ", " : "";
 }
 
 void SharedScope::add(const conclusion::Figure& figure) {
-  if (grid_->names_states && !figure.state().empty()) states_.insert(figure.state());
+  if (needs_state(*grid_, figure)) states_.insert(figure.state());
   if (!holds_for_any_group(figure)) groups_.insert(figure.group());
 }
 
@@ -38,7 +41,7 @@ std::string SharedScope::group_heading(const std::string& joint) const {
 
 std::string SharedScope::beside(const conclusion::Figure& figure) const {
   std::vector<std::string> parts;
-  if (grid_->names_states && !figure.state().empty() && states_ != std::set{figure.state()})
+  if (needs_state(*grid_, figure) && states_ != std::set{figure.state()})
     parts.push_back(figure.state());
   const std::string group = figure.group();
   if (!holds_for_any_group(figure) && groups_ != std::set{group} &&
