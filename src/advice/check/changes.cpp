@@ -248,21 +248,15 @@ const RelevantStatement* first_unclear(const RelevantStatements& these,
   return nullptr;
 }
 
-// The product's ways, without those that the ways in use rule out: beside liveness probes, a
-// readiness probe is another setting.
+// The product's ways, without a fallback that is not in use: beside liveness probes, a readiness
+// probe is another setting.
 std::vector<config::Way> ways_that_matter(const Configuration& configuration) {
   std::vector<config::Way> ways = configuration.product.ways();
-  std::erase_if(ways, [&](const config::Way& way) {
-    const auto is_in_place = [&](const std::string& part) {
-      return !way.under.empty() && lower_case(way.under.front()).find(part) != std::string::npos;
-    };
-    bool is_ruled_out = false;
-    for (const Reading& reading : configuration.readings) {
-      if (reading.way.under == way.under) return false;
-      is_ruled_out = is_ruled_out || std::ranges::any_of(reading.way.unlike, is_in_place);
-    }
-    return is_ruled_out;
-  });
+  const auto is_first_choice = [](const Reading& one) {
+    return !one.way.is_fallback && !one.way.under.empty();
+  };
+  if (std::ranges::all_of(configuration.readings, is_first_choice))
+    std::erase_if(ways, [](const config::Way& way) { return way.is_fallback; });
   return ways;
 }
 

@@ -259,7 +259,8 @@ void note_typos(const std::vector<config::Text>& texts, const Reading& reading,
   constexpr std::size_t kShortest = 8,
                         kLong = 16;  // Short names are a letter away from many words.
   const std::vector<config::Block>& blocks = reading.found.blocks;
-  for (const config::Wanted& wanted : reading.system.wanted()) {
+  const std::vector<config::Wanted> all = reading.system.wanted();
+  for (const config::Wanted& wanted : all) {
     const auto has_it = [&](const config::Block& one) { return one.find(wanted.name) != nullptr; };
     const std::string name = lower_case(wanted.name.substr(wanted.name.rfind('.') + 1));
     if (name.size() < kShortest || std::any_of(blocks.begin(), blocks.end(), has_it)) continue;
@@ -267,7 +268,9 @@ void note_typos(const std::vector<config::Text>& texts, const Reading& reading,
     const auto is_typo = [&](const config::Word& word) {
       const std::string_view own = std::string_view(word.name).substr(word.name.rfind('.') + 1);
       return own != name && own.size() <= name.size() + most && name.size() <= own.size() + most &&
-             edit_distance(own, name) <= most && !reading.system.has(word.text);
+             edit_distance(own, name) <= most &&
+             std::ranges::none_of(
+                 all, [&](const config::Wanted& one) { return lower_case(one.name) == word.name; });
     };
     for (const config::Text& text : texts) {
       const auto typo = std::find_if(text.words().begin(), text.words().end(), is_typo);
@@ -354,6 +357,7 @@ std::string unread_text(const config::UnreadKey& key) {
 
 std::vector<std::string> remarks_on(const Setup& setup) {
   std::vector<std::string> out = setup.system.remarks();
+  out.append_range(setup.system.gaps_of_setting());
   for (const config::Given& trait : setup.block.traits) {
     if (trait.name == config::kRemark) out.push_back(trait.value);
   }

@@ -205,8 +205,8 @@ class Judge {
     return out;
   }
 
-  // The key that overrules the standing of a target's figure. A key that can only improve the
-  // figure leaves it, and one that can only worsen it leaves a miss.
+  // The key that overrules the standing of a target's figure. A key that can only worsen the
+  // figure leaves a miss, and one that can only improve it leaves a pass.
   [[nodiscard]] const config::UnreadKey* key_against(const Setup& setup, std::size_t t,
                                                      Verdict standing) const {
     using config::Effect;
@@ -219,7 +219,9 @@ class Judge {
       if (std::ranges::any_of(request_.accept, is_it)) continue;
       if (is_time && one.effect == Effect::blind) return &one;
       const bool can_worsen = one.effect == (is_time ? Effect::slower : Effect::sooner);
-      const bool counts = one.effect == Effect::both || (can_worsen && standing != Verdict::missed);
+      const bool can_improve = one.effect == Effect::spare && !is_time;
+      const bool counts =
+          one.effect == Effect::both || (standing == Verdict::missed ? can_improve : can_worsen);
       if (counts && out == nullptr) out = &one;
     }
     return out;

@@ -9,11 +9,11 @@
 
 #include "base/failure.hpp"
 #include "base/words.hpp"
+#include "check/file_match.hpp"
 #include "check/inherited_defaults.hpp"
 #include "check/spellings.hpp"
 #include "config/shared_settings.hpp"
 #include "config/switches.hpp"
-#include "product_study/load.hpp"
 
 namespace flatline::study {
 namespace {
@@ -21,140 +21,19 @@ namespace {
 using systems::System;
 using FileTexts = std::vector<config::Text>;
 
-// How sure it is that a file belongs to a product. `last_resort` is a setting that many products
-// have. `beside` leaves the file to other products too.
-enum class Confidence {
-  none,
-  beside,
-  weak_sign,
-  last_resort,
-  strong_sign,
-  common_setting,
-  own_setting
-};
-
-// A product with what is needed to look for it in many files.
-struct ProductSearch {
-  System product;
-  struct ConfigForm {
-    config::Way way;
-    System system;
-    std::vector<config::Wanted> wanted;
-  };
-  std::vector<ConfigForm> forms;
-  SettingNames names;
-};
-
-ProductSearch search_for(System product, const std::vector<std::string>& set, bool guesses) {
-  for (const std::string& text : set) {
-    const auto [key, value] = loading::key_value(text, "--set");
-    if ((key == "profile" || key == product.name() + ".profile") && product.has("profile")) {
-      // Among several products, another one may be meant.
-      const Result<System> chosen = product.with("profile", value);
-      if (chosen.ok() || !guesses) product = value_or_fail(chosen, kUsage);
+// The lines of the file that begin a block of the product, or have one of its settings.
+std::set<int> lines_read(const DetectedProduct& detected, const std::string& file) {
+  std::set<int> out;
+  for (const Reading& reading : detected.readings) {
+    for (const config::Block& block : reading.found.blocks) {
+      if (block.file == file) out.insert(block.line);
+      for (const config::Given& given : block.settings) {
+        if (given.file == file) out.insert(given.line);
+      }
     }
-  }
-  ProductSearch out{product, {}, {product, product.ways()}};
-  for (config::Way& way : product.ways()) {
-    if (guesses && way.guessed == config::Guessed::never) continue;
-    // Who names a product gets no answer for its relative.
-    if (!guesses && !way.as.empty() && way.as == product.former().name) continue;
-    const System system = way.as.empty() ? product : value_or_fail(System::find(way.as), kInvalid);
-    out.forms.push_back({std::move(way), system, system.wanted()});
   }
   return out;
 }
-
-// What one file shows of one product.
-struct FileMatch {
-  std::size_t file = 0, form = 0;
-  Confidence confidence = Confidence::none;
-  bool sets = false;  // The file has a setting, or a block that is judged by itself.
-  std::size_t settings = 0;
-  bool has_sign = false;
-};
-
-bool stands_alone(const config::Way& way) {
-  return way.each || way.apart || way.syntax != config::Syntax::any;
-}
-
-// Whether such a file runs a program with its own settings, whatever other files set.
-bool is_own_program(const config::Way& way) {
-  return way.apart && way.guessed == config::Guessed::along;
-}
-
-Confidence confidence_of(const config::Text& text, const ProductSearch::ConfigForm& form,
-                         const config::Found& found) {
-  const config::Way& way = form.way;
-  const bool has_block = way.each && !found.blocks.empty();
-  if (way.guessed == config::Guessed::last)
-    return has_block || found.has_own ? Confidence::last_resort : Confidence::none;
-  if (way.guessed == config::Guessed::beside || way.guessed == config::Guessed::along)
-    return found.has_own || found.has_sign ? Confidence::beside : Confidence::none;
-  if (found.has_own) return Confidence::own_setting;
-  if (!found.has_sign && !has_block) return Confidence::none;
-  if (found.has_setting) return Confidence::common_setting;
-  if (found.blocks.empty()) return Confidence::none;
-  // Clients and scripts mention a product too.
-  const std::string& name = form.system.name();
-  const std::string file = lower_case(config::without_folders(text.file()));
-  const auto is_own_block = [&](const std::string& sign) {
-    const auto lies_in_it = [&](const std::string& under) { return under.starts_with(sign); };
-    return std::ranges::any_of(way.under, lies_in_it) && text.mentions(sign);
-  };
-  const bool is_strong =
-      std::ranges::any_of(way.signs, is_own_block) || way.syntax != config::Syntax::any ||
-      !way.inside.empty() || file.find(name.substr(0, name.find('-'))) != std::string::npos ||
-      std::ranges::count_if(way.signs, [&](const auto& sign) { return text.mentions(sign); }) > 1;
-  return is_strong ? Confidence::strong_sign : Confidence::weak_sign;
-}
-
-// Matches a file by the first way in which it sets something, else by the first in which it has a
-// sign. `is_known`: the user or another file has shown that the product is there. `notes`, if
-// given, gets the notes of all ways that were tried.
-std::optional<FileMatch> match_of(const FileTexts& alone, std::size_t file,
-                                  const ProductSearch& one, const config::Paths& beside,
-                                  bool is_known, config::Paths* notes = nullptr) {
-  std::optional<FileMatch> by_sign, by_key;
-  for (std::size_t m = 0; m < one.forms.size(); ++m) {
-    const ProductSearch::ConfigForm& form = one.forms[m];
-    if (!is_known && form.way.guessed == config::Guessed::along) continue;
-    const config::Found found = config::find_settings(alone, form.way, form.wanted, beside);
-    if (notes != nullptr) notes->insert(notes->end(), found.notes.begin(), found.notes.end());
-    const bool has_own_blocks = form.way.each || form.way.syntax != config::Syntax::any;
-    FileMatch match{file, m, confidence_of(alone.front(), form, found),
-                    found.has_setting || (has_own_blocks && !found.blocks.empty())};
-    if (!found.blocks.empty()) match.settings = found.blocks.front().settings.size();
-    match.has_sign = found.has_sign;
-    if (match.sets) return match;
-    if (!by_sign && match.confidence != Confidence::none) by_sign = match;
-    // A key that overrides a setting counts in any file beside the product's.
-    const auto is_there = [&](const auto& key) { return !alone.front().find(key.first).empty(); };
-    if (!by_key && !stands_alone(form.way) && std::ranges::any_of(form.way.only, is_there))
-      by_key = match;
-  }
-  return by_sign ? by_sign : by_key;
-}
-
-// What tells the files of two members of a cluster from two parts of one configuration.
-struct Fingerprint {
-  explicit Fingerprint(const config::Text& text) : name(config::without_folders(text.file())) {
-    std::erase_if(name, is_digit);
-    for (const config::Word& word : text.words()) {
-      if (word.begins || word.assigns) keys.insert(word.name);
-    }
-  }
-
-  // The files of two members share half of their keys, or their names differ only in digits.
-  [[nodiscard]] bool is_like(const Fingerprint& other) const {
-    const auto shared = static_cast<std::size_t>(std::ranges::count_if(
-        keys, [&](const std::string& key) { return other.keys.contains(key); }));
-    return 2 * shared >= std::max(keys.size(), other.keys.size()) || name == other.name;
-  }
-
-  std::string name;
-  std::set<std::string> keys;
-};
 
 class ProductDetector {
  public:
@@ -257,14 +136,16 @@ class ProductDetector {
   }
 
   // Whether some product has taken this line, or `product` has this setting from the same file.
+  // A block that is judged by itself says nothing about the rest of its file.
   [[nodiscard]] bool is_taken(const System& product, const config::Given& given) const {
     for (const Ranked& one : ranked_) {
-      const bool is_same = one.detected.product.name() == product.name();
-      const auto takes_it = [&](const config::Given& other) {
-        return other.file == given.file &&
-               (other.line == given.line || (is_same && other.name == given.name));
-      };
       for (const Reading& reading : one.detected.readings) {
+        const bool is_same = one.detected.product.name() == product.name() && !reading.way.each &&
+                             !reading.way.apart;
+        const auto takes_it = [&](const config::Given& other) {
+          return other.file == given.file &&
+                 (other.line == given.line || (is_same && other.name == given.name));
+        };
         for (std::size_t b = 0; reading.beside == beside_ && b < reading.found.blocks.size(); ++b) {
           if (std::ranges::any_of(reading.found.blocks[b].settings, takes_it)) return true;
         }
@@ -354,7 +235,7 @@ class ProductDetector {
       for (const std::size_t file : files) is_used_[file] = true;
     }
     for (const FileMatch& match : matches) {
-      if (match.sets) add_silent_programs(one, match, matches, known->detected);
+      if (match.sets) add_other_blocks(one, match, matches, known->detected);
     }
     if (known->detected.readings.empty()) ranked_.erase(known);
   }
@@ -371,16 +252,30 @@ class ProductDetector {
     }
   }
 
-  // A file that sets something for one program may run another one with the defaults.
-  void add_silent_programs(const ProductSearch& one, const FileMatch& match,
-                           const std::vector<FileMatch>& all, DetectedProduct& detected) const {
-    if (is_own_program(one.forms[match.form].way)) return;
+  // One spelling that is found does not end the search for the others. And a file that sets
+  // something for one program may run another one with the defaults.
+  void add_other_blocks(const ProductSearch& one, const FileMatch& match,
+                        const std::vector<FileMatch>& all, DetectedProduct& detected) const {
+    const ProductSearch::ConfigForm& first = one.forms[match.form];
+    if (is_own_program(first.way)) return;
+    const systems::SharedTexts texts = texts_at({match.file});
     for (const ProductSearch::ConfigForm& form : one.forms) {
-      if (!is_own_program(form.way)) continue;
-      const systems::SharedTexts texts = texts_at({match.file});
-      config::Found found = config::find_settings(*texts, form.way, form.wanted, names_);
-      // Only the blocks of programs have names.
-      std::erase_if(found.blocks, [](const config::Block& block) { return block.name.empty(); });
+      const config::Way& way = form.way;
+      const bool is_other_spelling = &form > &first && stands_alone(first.way) &&
+                                     stands_alone(way) && !way.is_fallback &&
+                                     way.guessed != config::Guessed::never;
+      if (!is_own_program(way) && !is_other_spelling) continue;
+      config::Found found = config::find_settings(*texts, way, form.wanted, names_);
+      if (!is_own_program(way) && !way.each && !found.has_own) continue;
+      const bool may_overlap =
+          !way.each || !first.way.each ||
+          std::ranges::find_first_of(way.under, first.way.under) != way.under.end();
+      const std::set<int> lines = lines_read(detected, texts->front().file());
+      std::erase_if(found.blocks, [&](const config::Block& block) {
+        // Only the blocks of programs have names.
+        if (is_own_program(way)) return block.name.empty();
+        return may_overlap && lines.contains(block.line);
+      });
       if (found.blocks.empty()) continue;
       detected.readings.push_back(
           {form.system, form.way, std::move(found), texts, own_with(match, all), beside_, places_});

@@ -9,6 +9,7 @@
 #include "base/words.hpp"
 #include "check/gate.hpp"
 #include "check/words.hpp"
+#include "config/condition.hpp"
 #include "config/reach.hpp"
 #include "loading/input_file.hpp"
 #include "tune/request/logged_cluster.hpp"
@@ -93,10 +94,7 @@ void doubt_disused(Survey& survey) {
       if (!reading.texts) continue;
       const config::Disuse& disuse = reading.way.disuse;
       for (const config::Text& text : *reading.texts) {
-        const auto is_there = [&](const std::string& path) { return text.mentions(path); };
-        if (std::ranges::none_of(disuse.in, is_there) ||
-            std::ranges::any_of(disuse.unless, is_there))
-          continue;
+        if (!config::holds_any(text, disuse.in) || config::holds_any(text, disuse.unless)) continue;
         const auto cause = config::cause_of_disuse(texts_with(survey.walked, disuse.keys), disuse);
         for (config::Block& block : reading.found.blocks) {
           if (cause && std::ranges::count(block.settings, text.file(), &config::Given::file) > 0)

@@ -86,6 +86,12 @@ std::string_view TextDecoder::from_utf16(std::string_view bytes) {
   if (!units.empty() && boost::locale::utf::utf_traits<char16_t>::trail_length(units.back()) > 0)
     units.pop_back();
   rest_.erase(0, 2 * units.size());
+  // Boost drops the first half of a broken pair together with the character after it.
+  using Traits = boost::locale::utf::utf_traits<char16_t>;
+  for (std::size_t i = 0; i < units.size(); ++i) {
+    if (Traits::is_first_surrogate(units[i]) && !Traits::is_second_surrogate(units[i + 1]))
+      units[i] = u'\ufffd';
+  }
   return text_ = boost::locale::conv::utf_to_utf<char>(units);
 }
 

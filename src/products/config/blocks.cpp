@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "config/condition.hpp"
 #include "config/hidden_settings.hpp"
 #include "config/shared_settings.hpp"
 #include "config/switches.hpp"
@@ -43,8 +44,7 @@ bool counts(const Text& text, const Way& way, std::size_t scope) {
     while (scope != 0 && !is_named(scope)) scope = text.scopes()[scope].parent;
     if (scope == 0) return false;
   }
-  return (way.with.empty() || mentions_any(text, way.with, scope)) &&
-         !mentions_any(text, way.without, scope);
+  return is_wanted_block(text, way, scope);
 }
 
 // The blocks at the way's `under` paths, by scope. In a list, each item is a block.
@@ -289,19 +289,15 @@ void add_filled_in(const Text& text, const Way& way, std::vector<Block>& blocks)
 
 void add_implied(const Text& text, const Way& way, std::size_t scope, Block& block) {
   for (const auto& [setting, word] : way.implies) {
-    const auto is_key = [&, key = word.substr(0, word.size() - 1)](const Word& one) {
-      return one.assigns && one.scope == scope && one.name == key;
-    };
     const auto has_ipv6 = [key = word.substr(0, word.size() - 1)](const Word& one,
                                                                   const Word& next) {
       return one.name == key && (next.assigns || next.text.find(':') != std::string::npos);
     };
     const auto inside =
         std::span(text.words()).first(text.scopes()[scope].end).subspan(text.scopes()[scope].first);
-    if (word.ends_with('=') ? std::ranges::any_of(inside, is_key)
-        : word.ends_with(':')
+    if (word.ends_with(':')
             ? std::adjacent_find(inside.begin(), inside.end(), has_ipv6) != inside.end()
-            : !word.starts_with('^') && text.mentions(word, scope))
+            : !word.starts_with('^') && holds(text, word, scope))
       block.traits.push_back({kImplied, setting, block.file, block.line});
   }
 }
@@ -317,7 +313,7 @@ std::vector<Given> shared_by_includes(const Text& own, const std::vector<Text>& 
   for (const Text& text : files) {
     if (text.file() == own.file() || text.blocks(top).empty()) continue;
     // Another whole configuration is that of a peer.
-    if (!mentions_any(own, way.includes) && !mentions_any(text, way.includes) &&
+    if (!holds_any(own, way.includes) && !holds_any(text, way.includes) &&
         !own_blocks(text, way).empty())
       continue;
     ++tops;

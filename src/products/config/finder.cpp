@@ -10,110 +10,41 @@
 
 #include "base/text.hpp"
 #include "base/words.hpp"
+#include "config/condition.hpp"
 #include "config/hidden_settings.hpp"
 #include "config/hits.hpp"
 #include "config/reach.hpp"
 #include "config/switches.hpp"
 #include "config/syntaxes.hpp"
-#include "config/tree.hpp"
 #include "config/unread_keys.hpp"
 #include "config/word_kinds.hpp"
 
 namespace flatline::config {
 namespace {
 
-constexpr std::string_view kPrompt = "$ ";
-
-bool names_program(std::string_view mention) {
-  return mention.starts_with(kPrompt);
-}
-
-// For the mention "$ name": the words in a container's command or arguments that start that
-// program, by any path.
-std::vector<std::size_t> starts_of(const Text& text, std::string_view mention) {
-  const std::string program = lower_case(mention.substr(kPrompt.size()));
-  const std::vector<Word>& words = text.words();
-  std::vector<std::size_t> out;
-  for (std::size_t at = 0; at < words.size(); ++at) {
-    const Word& word = words[at];
-    if (word.is_prose || without_folders(word.text) != program) continue;
-    const Scope& list = text.scopes()[named_around(text, word.scope)];
-    const bool is_probe = text.scopes()[list.parent].name == "exec";
-    if (!holds_flags(list.name) || is_probe) continue;
-    // After a launcher or a shell, only the flags that follow show that this is not a folder.
-    const bool has_flags = at + 1 < list.end && words[at + 1].text.starts_with("--");
-    if (at == list.first || (has_flags && !words[at - 1].assigns)) out.push_back(at);
-  }
-  return out;
-}
-
-// Whether the key at word `at` has the value that "key=value" asks for. A condition without "="
-// accepts any value.
-bool has_value_of(const Text& text, std::size_t at, std::string_view condition) {
-  const std::size_t equals = condition.find('=');
-  if (equals == std::string_view::npos) return true;
-  return at + 1 < text.words().size() && text.words()[at + 1].text == condition.substr(equals + 1);
-}
-
-// "a & b=x" holds if the file mentions a and sets b to x. The list "b=x,y" does not count.
-bool fulfils(const Text& text, std::string_view condition) {
-  const std::string_view path = condition.substr(0, condition.find('='));
-  if (!text.mentions(path)) return false;
-  if (path == condition) return true;
-  const auto is_set_so = [&](const Text::Match& match) {
-    return has_value_of(text, match.word, condition) && text.words()[match.word + 1].behind != ',';
-  };
-  return std::ranges::any_of(text.find(path.substr(path.rfind(' ') + 1)), is_set_so);
-}
-
-// The condition of a note may also be "a | b", and "a!=x" for a key that has another value.
-bool calls_for_note(const Text& text, std::string_view condition) {
-  if (const std::size_t bar = condition.find(" | "); bar != std::string_view::npos)
-    return calls_for_note(text, condition.substr(0, bar)) ||
-           calls_for_note(text, condition.substr(bar + 3));
-  const std::size_t mark = condition.find("!=");
-  if (mark == std::string_view::npos) return condition.empty() || fulfils(text, condition);
-  return std::ranges::any_of(text.find(condition.substr(0, mark)), [&](const Text::Match& match) {
-    return !has_value_of(text, match.word, condition);
-  });
-}
-
-// The words that mention "a", or that set a to x for "a=x". A comma may follow the value, because
-// it separates the flags of a container.
-std::vector<std::size_t> words_fulfilling(const Text& text, std::string_view condition) {
-  std::vector<std::size_t> out = text.mentioning(condition);
-  std::erase_if(out, [&](std::size_t at) { return !has_value_of(text, at, condition); });
-  return out;
-}
-
-// Whether the file's name ends with a pattern such as "a.conf" or "a*.conf". The ending of a
-// template, such as ".j2", is ignored.
-bool is_named(const Text& text, const std::string& pattern) {
-  const std::string name = rendered_name(text.file()), wanted = lower_case(pattern);
-  const std::size_t star = wanted.find('*');
-  if (star == std::string::npos) return name.ends_with(wanted);
-  return name.ends_with(wanted.substr(star + 1)) &&
-         without_folders(name).find(wanted.substr(0, star)) != std::string::npos;
-}
-
 bool is_about_programs(const Way& way) {
   return std::ranges::any_of(way.signs, names_program);
 }
 
 bool holds_for(const Text& text, const Way& way) {
-  const auto is_met = [&](const std::string& condition) { return fulfils(text, condition); };
-  if (!is_about_programs(way) && std::ranges::any_of(way.unless, is_met)) return false;
-  const auto has = [&](const std::string& need) {
-    if (names_program(need)) return !starts_of(text, need).empty();
-    if (!need.starts_with('/')) return text.mentions(need);
-    const std::size_t end = std::min(need.size(), need.find(" & "));
-    return is_named(text, need.substr(1, end - 1)) &&
-           (end == need.size() || text.mentions(need.substr(end + 3)));
-  };
-  if (!way.needs.empty() && std::ranges::none_of(way.needs, has)) return false;
+  if (!is_about_programs(way) && holds_any(text, way.unless)) return false;
+  if (!way.needs.empty() && !holds_any(text, way.needs)) return false;
   if (!way.in_yaml.empty() && text.is_yaml() && !is_marked(text, way.in_yaml)) return false;
-  return way.each ||
-         ((way.with.empty() || mentions_any(text, way.with)) && !mentions_any(text, way.without));
+  return way.each || way.apart || is_wanted_block(text, way, 0);
+}
+
+// Whether the product's settings or signs are variables of a role, such as "patroni_ttl". In
+// capitals they are the product's own environment.
+bool has_role_variables(const Text& text, const Way& way, const std::vector<Hit>& hits) {
+  if (way.roles.empty() || text.is_code()) return false;
+  std::vector<std::size_t> words;
+  for (const std::string& sign : way.signs) words.append_range(words_meeting(text, sign));
+  for (const Hit& hit : hits) words.push_back(hit.word);
+  return std::ranges::any_of(words, [&](std::size_t at) {
+    const Word& word = text.words()[at];
+    const auto begins_it = [&](const std::string& role) { return word.text.starts_with(role); };
+    return word.assigns && std::ranges::any_of(way.roles, begins_it);
+  });
 }
 
 // A key for the place of a scope, made of the file and the enclosing blocks. Two blocks of the same
@@ -179,16 +110,18 @@ class Search {
     const Switches switches(text);
     const auto is_on = [&](std::size_t at) { return !switch_of(text, switches, at); };
     const bool has_sign = std::ranges::any_of(way_.signs, [&](const std::string& sign) {
-      return fulfils(text, sign) &&
-             (switches.all().empty() || std::ranges::any_of(text.mentioning(sign), is_on));
+      return holds(text, sign) &&
+             (switches.all().empty() || std::ranges::any_of(words_meeting(text, sign), is_on));
     });
     found_.has_sign = found_.has_sign || has_sign;
     for (const auto& [condition, sentence] : way_.notes) {
-      if (calls_for_note(text, condition)) note(sentence);
+      if (holds(text, condition)) note(sentence);
     }
-    if (way_.syntax == Syntax::haproxy) return;
+    if (way_.syntax == Syntax::haproxy) return unread_.append_range(unread_keys(text, way_, {}, 0));
     std::vector<Hit> hits = hits_in(text, way_, wanted_);
     std::erase_if(hits, [&](const Hit& hit) { return is_optional(hit.given); });
+    if (way_.apart) drop_unwanted(text, hits);
+    if (way_.apart && hits.empty() && !is_wanted_block(text, way_, 0)) return;
     doubt_several_values(text, way_, hits);
     if (way_.syntax == Syntax::sentinel)
       return add(text, sentinel_blocks(hidden_, files_, text, wanted_, hits));
@@ -214,9 +147,8 @@ class Search {
       if (!way_.apart) hidden_.add_not_simulated(text, doubts_);
       return;
     }
-    if (!way_.apart) {
-      for (UnreadKey& key : unread_keys(text, way_, wanted_, 0)) unread_.push_back(std::move(key));
-    }
+    if (!way_.apart) unread_.append_range(unread_keys(text, way_, wanted_, 0));
+    is_of_role_ = is_of_role_ || has_role_variables(text, way_, hits);
     for (const Hit& hit : hits) {
       if (hit.is_vague) doubts_.push_back(hit.given);
     }
@@ -251,8 +183,7 @@ class Search {
       if (way_.by_line && was_set && block.settings.empty() && found_.blocks.size() > 1)
         block.name = std::string(without_folders(block.file)) + ":" + std::to_string(block.line);
       if (way_.units == Units::needed) doubt_bare_numbers(block);
-      if (way_.lacks_defaults && (block.find("version") == nullptr || has_two_releases_))
-        doubt_what_lacks(block);
+      if (block.find("version") == nullptr || has_two_releases_) doubt_what_lacks(block);
     }
     return std::move(found_);
   }
@@ -282,7 +213,8 @@ class Search {
     std::map<std::size_t, std::string> programs;  // by word
     for (const std::string& sign : way_.signs) {
       if (!names_program(sign)) continue;
-      for (const std::size_t at : starts_of(text, sign)) programs[at] = sign.substr(kPrompt.size());
+      for (const std::size_t at : words_meeting(text, sign))
+        programs[at] = without_folders(text.words()[at].text);
     }
     if (programs.empty()) return;
     std::set<std::size_t> deciding_words;
@@ -290,7 +222,7 @@ class Search {
       if (!hit.is_vague) deciding_words.insert(hit.word);
     }
     for (const std::string& condition : way_.unless) {
-      for (const std::size_t at : words_fulfilling(text, condition)) deciding_words.insert(at);
+      for (const std::size_t at : words_meeting(text, condition)) deciding_words.insert(at);
     }
     const std::vector<Word>& words = text.words();
     const std::string file(without_folders(text.file()));
@@ -336,12 +268,37 @@ class Search {
     }
   }
 
+  // A default belongs to a program. A library or a role that wraps it may have another one.
   void doubt_what_lacks(Block& block) const {
-    const char* const why = way_.version.empty()
-                                ? "is not set, and the program may have a default of its own"
-                                : "is not set, and its default depends on the release";
-    for (const Wanted& setting : wanted_)
-      fill(block, {setting.name, "", block.file, block.line, true, 0, false, why});
+    const auto doubt = [&](const std::string& name, const char* why) {
+      fill(block, {name, "", block.file, block.line, true, 0, false, why});
+    };
+    for (const Wanted& setting : wanted_) {
+      if (std::ranges::contains(way_.lacks_defaults, setting.name))
+        doubt(setting.name, way_.version.empty()
+                                ? "is not set, and what reads the file may have its own default"
+                                : "is not set, and its default depends on the release");
+      if (is_of_role_ && setting.is_main &&
+          !std::ranges::contains(way_.defaults, setting.name, &Pairs::value_type::first))
+        doubt(setting.name, "is not set, and the role may have its own default");
+    }
+  }
+
+  // Keeps the hits of the blocks that meet `with` and `without`. If none meets `with`, the rest of
+  // the file may speak for all.
+  void drop_unwanted(const Text& text, std::vector<Hit>& hits) const {
+    std::set<std::size_t> blocks;
+    for (const Hit& hit : hits) blocks.insert(hit.outer);
+    const bool is_told_by_file =
+        way_.with.empty() || std::ranges::none_of(blocks, [&](std::size_t one) {
+          return holds_any(text, way_.with, one);
+        });
+    const bool fits_file = way_.with.empty() || holds_any(text, way_.with);
+    std::erase_if(blocks, [&](std::size_t one) {
+      return holds_any(text, way_.without, one) ||
+             !(is_told_by_file ? fits_file : holds_any(text, way_.with, one));
+    });
+    std::erase_if(hits, [&](const Hit& hit) { return !blocks.contains(hit.outer); });
   }
 
   void note(const std::string& sentence) {
@@ -431,7 +388,7 @@ class Search {
   std::vector<UnreadKey> unread_;
   std::vector<Block> places_;
   Block context_;
-  bool has_two_releases_ = false;
+  bool has_two_releases_ = false, is_of_role_ = false;
   std::map<std::string, std::size_t> numbers_;
 };
 
@@ -461,7 +418,7 @@ bool is_marked(const Text& text, const Paths& words) {
   const auto is_in_name = [&](const std::string& word) {
     return name.find(word) != std::string::npos;
   };
-  return mentions_any(text, words) || std::ranges::any_of(words, is_in_name);
+  return holds_any(text, words) || std::ranges::any_of(words, is_in_name);
 }
 
 Found find_settings(const std::vector<Text>& files, const Way& way,
@@ -470,7 +427,7 @@ Found find_settings(const std::vector<Text>& files, const Way& way,
   for (const Text& text : files) {
     if (holds_for(text, way)) search.read(text);
   }
-  if (way.syntax == Syntax::haproxy) search.add(haproxy_blocks(files, wanted));
+  if (way.syntax == Syntax::haproxy) search.add(haproxy_blocks(files, way, wanted));
   return std::move(search).found();
 }
 

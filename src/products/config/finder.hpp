@@ -31,20 +31,23 @@ struct Disuse {
 };
 
 /// What a key that is not simulated can do: let a crash be detected later, let a pause or a loss
-/// raise a false alarm sooner, do either, or keep the simulated failure from being noticed at all.
-enum class Effect : std::uint8_t { slower, sooner, both, blind };
+/// raise a false alarm sooner, do either, keep the simulated failure from being noticed at all,
+/// spare false alarms, or nothing that changes a verdict.
+enum class Effect : std::uint8_t { slower, sooner, both, blind, spare, nothing };
 
-/// Keys that can change the verdict. CONFIGS.md has the syntax of the conditions in `keys`.
+/// Keys that switch on something that is not simulated.
 struct Unsimulated {
-  Paths keys;
+  Paths keys;  ///< Conditions, each of which begins with its key.
   Effect effect = Effect::both;
-  std::string why;  ///< Follows the key in a sentence: "only connects".
+  std::string why;    ///< Follows the key in a sentence: "only connects". Empty: it is not named.
+  Paths unless = {};  ///< The keys are harmless in a block that meets one of these.
+  Paths unsure = {};  ///< In such a block, a blind check may notice the failure after all.
 };
 
-/// One way in which a product's settings are written down.
+/// One way in which a product's settings are written down. condition.hpp evaluates its conditions.
 struct Way {
-  Paths signs;   ///< A file that mentions one of these is the product's, even without a setting.
-  Paths unless;  ///< The way does not apply to a file that mentions one of these.
+  Paths signs;   ///< A file that meets one of these is the product's, even without a setting.
+  Paths unless;  ///< The way does not apply to a file that meets one of these.
   Paths under;   ///< The paths above the settings; empty: anywhere.
   Pairs names;   ///< Other names of settings. One that begins with "/" is not `under` anything.
   Paths env;     ///< Prefixes of the product's environment variables.
@@ -52,7 +55,7 @@ struct Way {
   bool each = false;   ///< Each block at an `under` path has its own settings.
   bool apart = false;  ///< Each place that has a setting is a block of its own.
   Paths inside;        ///< A block counts only inside one with such a word in its head.
-  /// The `inside` block, or else the block or the file, must mention one of `with` and none of
+  /// The `inside` block, or else the block or the file, must meet one of `with` and none of
   /// `without`.
   Paths with, without;
   std::string largest;     ///< A setting whose largest value in a block counts.
@@ -63,25 +66,25 @@ struct Way {
   Syntax syntax = Syntax::any;
   Units units = Units::refused;
   Guessed guessed = Guessed::yes;
-  Pairs bare;      ///< The unit of a bare number, for settings that take any unit.
-  Pairs defaults;  ///< Values for a missing line that differ from the product's defaults.
-  Pairs notes;     ///< A path, and a note for files that mention it; "": for any file.
-  std::string as;  ///< The product whose settings are read instead.
-  /// The way applies only to a file that mentions one of these. "/a" asks that its name ends so.
-  Paths needs = {};
+  Pairs bare;              ///< The unit of a bare number, for settings that take any unit.
+  Pairs defaults;          ///< Values for a missing line that differ from the product's defaults.
+  Pairs notes;             ///< A condition, and a note for files that meet it.
+  std::string as;          ///< The product whose settings are read instead.
+  Paths needs = {};        ///< The way applies only to a file that meets one of these.
   Paths in_yaml = {};      ///< Like `needs`, but only for YAML. The file's name counts too.
   Paths roles = {};        ///< Prefixes of variables in Ansible roles and the like: "patroni_".
   Paths unlike = {};       ///< A longer name that contains one of these is another setting.
   Paths includes = {};     ///< Words that include another file.
   Paths also_resets = {};  ///< Other spellings of `resets`.
   Paths whole_with = {};   ///< A time is a whole number with one of these units.
-  Pairs unset = {};        ///< Values of a setting that stand for its default.
-  Pairs same = {};         ///< A word, and the known value that it is judged as.
-  Pairs only = {};         ///< Keys that are no settings, with the values that are simulated.
+  Paths lacks_defaults = {};  ///< These are unknown if missing, unless a release is named.
+  Pairs unset = {};           ///< Values of a setting that stand for its default.
+  Pairs same = {};            ///< A word, and the known value that it is judged as.
+  Pairs only = {};            ///< Keys that are no settings, with the values that are simulated.
   bool refuses_comments = false;  ///< No comment may follow a value in the product's own file.
   bool refuses_both = false;      ///< A setting may not be both a flag and a variable.
   bool is_rooted = false;         ///< The product reads `under` only at the top level.
-  bool lacks_defaults = false;    ///< A missing setting is unknown, unless a release is named.
+  bool is_fallback = false;       ///< The way counts only if the ways above find nothing.
   bool has_release_zero = false;  ///< The product's first releases begin with "0.".
   /// Values that cannot be judged, as "key=0" or "key>60", each with the reason.
   Pairs unknown = {};

@@ -158,7 +158,7 @@ class Assignments {
 
 class HaproxyReader {
  public:
-  explicit HaproxyReader(const std::vector<Wanted>& wanted) : wanted_(wanted) {}
+  HaproxyReader(const Way& way, const std::vector<Wanted>& wanted) : way_(way), wanted_(wanted) {}
 
   void read(const std::string& file, const Embedded& part) {
     file_ = file;
@@ -191,6 +191,8 @@ class HaproxyReader {
 
   void read_line(const HaproxyWords& words) {
     const std::string& keyword = words.front().text;
+    // HCL, TOML and nginx have the keys "backend", "listen" and "server" too.
+    if (words.size() > 1 && (words[1].text.starts_with('=') || words.back().text == "{")) return;
     if (keyword == "defaults" || keyword == "backend" || keyword == "listen")
       return begin_section(words);
     if (is_keyword(kWithoutServers, keyword) && (words.size() <= 2 || keyword == "frontend")) {
@@ -352,11 +354,14 @@ class HaproxyReader {
                               "timeout_client", "timeout_server"}) {
       if (const auto given = find(trait)) block.traits.push_back(*given);
     }
-    if (const auto given = server.options.find("observe", server.branches);
-        given && given->value != "none")
-      block.unread.push_back({"observe", given->value,
-                              "is not simulated: failed requests can mark the server DOWN sooner",
-                              given->file, given->line, Effect::sooner});
+    for (const Unsimulated& rule : way_.unsimulated) {
+      for (const std::string& key : rule.keys) {
+        const auto given = server.options.find(key, server.branches);
+        if (given && given->value != "none")
+          block.unread.push_back(
+              {key, given->value, rule.why, given->file, given->line, rule.effect});
+      }
+    }
     if (!find("asks") && !find("expects") && block.find(kInserted) == nullptr) {
       const bool shakes_hands = server.options.find("ssl", server.branches).has_value();
       block.traits.push_back({kOnlyCase, "gone", server.file, server.line});
@@ -409,6 +414,7 @@ class HaproxyReader {
     into.assign(given, word.branches);
   }
 
+  const Way& way_;
   const std::vector<Wanted>& wanted_;
   std::string file_, defaults_file_;
   int line_ = 0, choices_ = 0;
@@ -427,9 +433,9 @@ class HaproxyReader {
 
 }  // namespace
 
-std::vector<Block> haproxy_blocks(const std::vector<Text>& files,
+std::vector<Block> haproxy_blocks(const std::vector<Text>& files, const Way& way,
                                   const std::vector<Wanted>& wanted) {
-  HaproxyReader reader(wanted);
+  HaproxyReader reader(way, wanted);
   // Read the file with the defaults first. By name, a file of backends may sort before it.
   std::vector<const Text*> ordered;
   ordered.reserve(files.size());

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "base/words.hpp"
+#include "config/condition.hpp"
 #include "config/tree.hpp"
 #include "config/value.hpp"
 #include "config/word_kinds.hpp"
@@ -159,7 +160,9 @@ std::optional<Given> filled_in(const Text& text, std::size_t key) {
     const Word& next = words[key + 1];
     if (next.row != word.row || next.scope != word.scope || next.is_directive) return std::nullopt;
     value = next.text;
-    const bool refers = has_variable(value) || value.starts_with('*') ||
+    const bool refers = has_variable(value) ||
+                        (text.is_code() && !next.is_quoted && value.contains('.')) ||
+                        value.starts_with('*') ||
                         (next.behind == '(' && value != "optional" && value != "object") ||
                         value.starts_with("var.") || value.starts_with("local.") ||
                         value.starts_with("each.") || value == "!include";
@@ -311,7 +314,7 @@ std::vector<Given> HiddenSettings::in_file(const Text& text, const std::vector<H
   for (const Hit& hit : hits) places.insert(named_around(text, hit.scope));
   if (paths.empty() || std::count(way_.under.begin(), way_.under.end(), "^") > 0) {
     for (const std::string& sign : way_.signs) {
-      for (const std::size_t at : text.mentioning(sign))
+      for (const std::size_t at : words_meeting(text, sign))
         places.insert(named_around(text, words[at].scope));
     }
   }

@@ -12,6 +12,7 @@
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "config/calls.hpp"
+#include "config/condition.hpp"
 #include "config/tree.hpp"
 #include "config/value.hpp"
 #include "config/word_kinds.hpp"
@@ -174,17 +175,16 @@ class Finder {
   }
 
   void mark_unknown(Hit& hit) const {
-    const auto value = parse_number(hit.given.value);
     for (const auto& [condition, why] : way_.unknown) {
-      const std::size_t mark = condition.find_first_of("=>");
-      if (mark == std::string::npos || hit.given.is_variable ||
-          lower_case(condition.substr(0, mark)) != last_key(words_[hit.word]))
+      const Term term(condition);
+      const auto is_it = [&](std::string_view key) {
+        return lower_case(key) == last_key(words_[hit.word]);
+      };
+      if (term.relation.empty() || hit.given.is_variable || std::ranges::none_of(term.keys, is_it))
         continue;
-      const auto limit = parse_number(condition.substr(mark + 1));
-      const bool is_met = value.ok() && limit.ok()
-                              ? (condition[mark] == '=' ? value.value() == limit.value()
-                                                        : value.value() > limit.value())
-                              : !value.ok() && condition.substr(mark) == "=unit";
+      const bool is_met = parse_number(hit.given.value).ok()
+                              ? term.accepts(hit.given.value) == Truth::yes
+                              : term.value == "unit";
       if (!is_met) continue;
       hit.given.is_variable = true;
       hit.given.why_unknown = "is " + hit.given.value + ", " + why;
@@ -217,7 +217,7 @@ class Finder {
   void look_at_other_spellings(const std::vector<Wanted>& wanted) {
     const bool is_near = way_.syntax == Syntax::sentinel
                              ? text_.mentions("sentinel")
-                             : way_.under.empty() && mentions_any(text_, way_.signs);
+                             : way_.under.empty() && holds_any(text_, way_.signs);
     if (!is_near && way_.roles.empty()) return;
     for (std::size_t at = 0; at < words_.size(); ++at) {
       const Word& word = words_[at];
@@ -417,9 +417,9 @@ Given final_value(const Text& text, const std::vector<const Hit*>& hits, std::si
 
 }  // namespace
 
-bool mentions_any(const Text& text, const Paths& paths, std::size_t scope) {
-  return std::ranges::any_of(paths,
-                             [&](const std::string& path) { return text.mentions(path, scope); });
+bool is_wanted_block(const Text& text, const Way& way, std::size_t scope) {
+  return (way.with.empty() || holds_any(text, way.with, scope)) &&
+         !holds_any(text, way.without, scope);
 }
 
 std::size_t named_around(const Text& text, std::size_t scope) {
@@ -468,7 +468,7 @@ std::size_t arm_of_product(const Text& text, const Paths& signs, const std::vect
   // A sign on the same line as a setting does not prove that the whole product is in that arm.
   bool has_sign = false;
   for (const std::string& sign : signs) {
-    for (const std::size_t at : text.mentioning(sign)) {
+    for (const std::size_t at : words_meeting(text, sign)) {
       if (words[at].is_directive) continue;
       of_signs = common_arm(text, of_signs, words[at].arm);
       has_sign = has_sign || !rows.contains(words[at].row);

@@ -21,7 +21,8 @@ struct Hit {
   bool is_vague = false;  ///< The hit makes the setting unknown, unless another hit sets it.
 };
 
-bool mentions_any(const Text& text, const Paths& paths, std::size_t scope = 0);
+/// Whether the block meets the way's `with` and `without`.
+bool is_wanted_block(const Text& text, const Way& way, std::size_t scope);
 
 /// The innermost block that has a name or is an embedded file, starting with `scope` itself.
 std::size_t named_around(const Text& text, std::size_t scope);

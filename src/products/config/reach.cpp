@@ -7,6 +7,7 @@
 #include <set>
 
 #include "base/words.hpp"
+#include "config/condition.hpp"
 #include "config/hidden_settings.hpp"
 
 namespace flatline::config {
@@ -124,7 +125,7 @@ RoutedValues values_on_routes(const std::vector<Text>& files, const Way& way, co
       };
       if (std::ranges::none_of(all, is_below)) out.all.push_back(hit.given);
     }
-    if (hits.empty() && mentions_any(text, routes.signs)) add_value_at(text, 0, {}, out.all);
+    if (hits.empty() && holds_any(text, routes.signs)) add_value_at(text, 0, {}, out.all);
   }
   if (routes.needs_mark && !out.is_marked)
     std::erase_if(out.all, [](const Given& one) { return one.is_assumed; });

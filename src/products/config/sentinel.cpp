@@ -199,7 +199,7 @@ std::vector<Block> sentinel_blocks(const HiddenSettings& hidden, const std::vect
                                    const Text& text, const std::vector<Wanted>& wanted,
                                    const std::vector<Hit>& named) {
   const bool is_alone = std::ranges::none_of(files, [&](const Text& other) {
-    return &other != &text && other.mentions("sentinel & monitor");
+    return &other != &text && other.mentions("sentinel") && other.mentions("monitor");
   });
   return SentinelReader(text, wanted).blocks(hidden, named, is_alone && !text.mentions("include"));
 }

@@ -13,7 +13,7 @@ namespace flatline::config {
 
 /// A block for each checked server, with the settings that it inherits from its section and the
 /// defaults. The files are read as if they were concatenated.
-std::vector<Block> haproxy_blocks(const std::vector<Text>& files,
+std::vector<Block> haproxy_blocks(const std::vector<Text>& files, const Way& way,
                                   const std::vector<Wanted>& wanted);
 
 /// A block for each master in sentinel.conf, in SENTINEL SET, or in the output of SENTINEL MASTERS.

@@ -17,17 +17,13 @@
 namespace flatline::config {
 namespace {
 
-// Splits "a & b" into ".a." and ".b.", the form in which paths_in() lists paths.
-std::vector<std::string> parts_of(std::string_view path) {
-  constexpr std::string_view kAnd = " & ";
-  path = path.substr(0, path.find('='));
-  std::vector<std::string> out;
-  for (;;) {
-    const std::string_view part = path.substr(0, path.find(kAnd));
-    out.push_back("." + lower_case(part) + (part.ends_with('_') ? "" : "."));
-    if (part.size() == path.size()) return out;
-    path.remove_prefix(part.size() + kAnd.size());
-  }
+// A mention in the form in which paths_in() lists paths: ".a.b.".
+std::string as_listed(std::string_view path) {
+  const bool is_end = path.starts_with('*');
+  path.remove_prefix(is_end ? 1 : 0);
+  const bool is_beginning = path.ends_with('*') || path.ends_with('_');
+  path.remove_suffix(path.ends_with('*') ? 1 : 0);
+  return (is_end ? "" : ".") + lower_case(path) + (is_beginning ? "" : ".");
 }
 
 bool is_template(std::string_view content) {
@@ -91,6 +87,7 @@ void Text::index() {
   for (std::size_t i = 0; i < words_.size(); ++i) {
     const Word& word = words_[i];
     if (!word.is_prose) by_last_part_[std::string(last_part(word.name))].push_back(i);
+    if (is_key(words_, i)) keys_by_letters_[letters_of(word.name)].push_back(i);
     const DirectiveKind directive =
         word.is_directive ? directive_kind_of(word.text) : DirectiveKind::none;
     if (directive == DirectiveKind::next_branch || directive == DirectiveKind::else_branch)
@@ -140,26 +137,32 @@ std::string Text::paths_in(std::size_t scope) const {
 }
 
 bool Text::mentions(std::string_view path, std::size_t scope) const {
-  const std::vector<std::string> parts = parts_of(path);
-  const auto has_all = [&](const std::string& paths) {
-    return std::ranges::all_of(
-        parts, [&](const std::string& part) { return paths.find(part) != std::string::npos; });
-  };
-  return has_all(paths_) && (scope == 0 || has_all(paths_in(scope)));
+  const std::string part = as_listed(path);
+  return paths_.contains(part) && (scope == 0 || paths_in(scope).contains(part));
 }
 
 std::vector<std::size_t> Text::mentioning(std::string_view path) const {
   std::vector<std::size_t> out;
   if (!mentions(path)) return out;
-  const std::vector<std::string> parts = parts_of(path);
+  const std::string part = as_listed(path);
   for (std::size_t i = 0; i < words_.size(); ++i) {
     const std::string own = path_of(i);
     // The match must overlap the word's own name, and not only its enclosing blocks.
-    const auto is_in = [&](const std::string& part) {
-      const std::size_t at = own.rfind(part);
-      return at != std::string::npos && at + part.size() + words_[i].name.size() + 2 > own.size();
-    };
-    if (std::ranges::any_of(parts, is_in)) out.push_back(i);
+    const std::size_t at = own.rfind(part);
+    if (at != std::string::npos && at + part.size() + words_[i].name.size() + 2 > own.size())
+      out.push_back(i);
+  }
+  return out;
+}
+
+std::vector<std::size_t> Text::keys_spelt(const std::string& letters, bool has_any_prefix) const {
+  std::vector<std::size_t> out;
+  if (!has_any_prefix) {
+    const auto found = keys_by_letters_.find(letters);
+    return found != keys_by_letters_.end() ? found->second : out;
+  }
+  for (const auto& [own, keys] : keys_by_letters_) {
+    if (own.ends_with(letters)) out.append_range(keys);
   }
   return out;
 }

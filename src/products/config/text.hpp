@@ -106,11 +106,14 @@ class Text {
   [[nodiscard]] std::vector<Match> find(std::string_view path) const;
   /// The blocks at such a path.
   [[nodiscard]] std::vector<std::size_t> blocks(std::string_view path) const;
-  /// Whether the path of some word in the block contains `path`. A path that ends with "_" is a
-  /// prefix. "a & b" asks for both. The value in "a=yes" is ignored.
+  /// Whether the path of some word in the block contains `path`. A "*" at either end stands for
+  /// the rest of a word, and so does what follows a last "_".
   [[nodiscard]] bool mentions(std::string_view path, std::size_t scope = 0) const;
-  /// The words that mention one of the parts of such a path.
+  /// The words that mention such a path.
   [[nodiscard]] std::vector<std::size_t> mentioning(std::string_view path) const;
+  /// The keys whose letters_of() are these, or end with them.
+  [[nodiscard]] std::vector<std::size_t> keys_spelt(const std::string& letters,
+                                                    bool has_any_prefix) const;
   /// Whether the arm `inner` is `outer`, or lies in it.
   [[nodiscard]] bool lies_in(std::size_t inner, std::size_t outer) const;
   /// The number of "else" and "elif" directives above this line.
@@ -126,7 +129,7 @@ class Text {
   std::string file_, content_;
   std::vector<Word> words_;
   std::vector<Scope> scopes_;
-  std::map<std::string, std::vector<std::size_t>, std::less<>> by_last_part_;
+  std::map<std::string, std::vector<std::size_t>, std::less<>> by_last_part_, keys_by_letters_;
   std::vector<int> branch_lines_;
   std::string paths_;  // of the whole file
   std::vector<Arm> arms_;

@@ -38,8 +38,11 @@ bool is_type_word(const Word& word) {
 
 // The unit that code names: TimeSpan.FromSeconds, from_secs, time.Minute. Empty if none.
 std::string_view unit_in_code(const Word& word) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 13> kEndings{
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 16> kEndings{
       {{"fromseconds", "s"},
+       {"duration.seconds", "s"},
+       {"duration.millis", "ms"},
+       {"duration.minutes", "m"},
        {"from_secs", "s"},
        {"ofseconds", "s"},
        {"time.second", "s"},

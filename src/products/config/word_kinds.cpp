@@ -95,6 +95,14 @@ bool is_name_of_entry(const std::vector<Word>& words, std::size_t at) {
                    {"name", "key", "option", "path", "parameterkey", "optionname"});
 }
 
+bool is_key(const std::vector<Word>& words, std::size_t at) {
+  const Word& word = words[at];
+  if (word.is_prose || word.is_directive || word.holds == Holds::nothing || has_variable(word.text))
+    return false;
+  return word.holds != Holds::unparsed || word.assigns || (word.begins && !word.is_in_string) ||
+         is_name_of_entry(words, at);
+}
+
 bool has_variable(std::string_view word) {
   return word.find_first_of("${<%@") != std::string_view::npos;
 }

@@ -36,6 +36,9 @@ std::string letters_of(std::string_view name);
 /// in {name: A, value: 1}, {ParameterKey: A, ParameterValue: 1} and {path: /a, value: 1}.
 bool is_name_of_entry(const std::vector<Word>& words, std::size_t at);
 
+/// Whether the word at this index names a value, a block or a statement.
+bool is_key(const std::vector<Word>& words, std::size_t at);
+
 /// Whether a template or a shell fills in a part of the word.
 bool has_variable(std::string_view word);
 

@@ -70,6 +70,19 @@ std::vector<config::Way> System::ways() const {
   return out;
 }
 
+std::vector<std::string> System::gaps_of_setting() const {
+  const Settings settings(*product_, release_, values_);
+  std::vector<std::string> out;
+  for (const Gap& gap : product_->gaps) {
+    for (std::size_t i = 0; !gap.remark_with.empty() && i < product_->facts.size(); ++i) {
+      const Fact& fact = product_->facts[i];
+      if (gap.remark_with == fact.name + "=" + format_amount(fact, settings.granted(i)))
+        out.push_back(gap.text);
+    }
+  }
+  return out;
+}
+
 bool System::has_own_ways() const {
   return product_->has_own_ways;
 }

@@ -10,28 +10,38 @@
 namespace flatline::systems {
 namespace {
 
-// Copies `own` over `base`. Objects are merged down to `depth` levels, and replaced below.
-void overlay(scenario::Node& base, const scenario::Node& own, int depth) {
-  for (const scenario::Member& member : own.members) {
-    scenario::Node* const there = base.find(member.name);
-    const bool merges = depth > 0 && there != nullptr && there->kind == scenario::Kind::object &&
-                        member.value.kind == scenario::Kind::object;
-    if (member.value.kind == scenario::Kind::null) {
-      std::erase_if(base.members, [&](const auto& one) { return one.name == member.name; });
-    } else if (merges) {
-      overlay(*there, member.value, depth - 1);
-    } else if (there != nullptr) {
-      *there = member.value;
-    } else {
-      base.members.push_back(member);
-    }
-  }
+// The entries of "not_simulated" that name keys belong to the ways of "config". So a file that
+// inherits the ways keeps these entries beside its own.
+std::vector<scenario::Member> gaps_to_keep(const scenario::Node& base, const scenario::Node& own) {
+  const scenario::Node* const gaps = base.find("not_simulated");
+  if (gaps == nullptr || own.find("not_simulated") == nullptr || own.find("config") != nullptr)
+    return {};
+  std::vector<scenario::Member> out = gaps->members;
+  std::erase_if(out, [](const scenario::Member& gap) {
+    const scenario::Node* const can = gap.value.find("can");
+    return (can == nullptr || can->text == "nothing") && gap.value.find("only") == nullptr;
+  });
+  return out;
+}
+
+void add_gaps(scenario::Node& base, const std::vector<scenario::Member>& kept) {
+  if (kept.empty()) return;
+  scenario::Node all;
+  all.kind = scenario::Kind::list;
+  const scenario::Node* const own = base.find("not_simulated");
+  if (own != nullptr && own->kind == scenario::Kind::list) all.members = own->members;
+  if (own != nullptr && own->kind != scenario::Kind::list) all.members.emplace_back().value = *own;
+  all.members.append_range(kept);
+  std::erase_if(base.members, [](const auto& one) { return one.name == "not_simulated"; });
+  base.members.push_back({"not_simulated", base.line, std::move(all)});
 }
 
 void take_differences(scenario::Node& base, const scenario::Node& differences) {
+  const std::vector<scenario::Member> kept = gaps_to_keep(base, differences);
   scenario::Node parameters;
   if (const scenario::Node* theirs = base.find("parameters")) parameters = *theirs;
   overlay(base, differences, 0);
+  add_gaps(base, kept);
   const scenario::Node* own = differences.find("parameters");
   if (own == nullptr || own->kind != scenario::Kind::object) return;
   overlay(parameters, *own, 1);
@@ -61,6 +71,23 @@ void drop_what_differs(scenario::Node& base, const scenario::Node& own) {
 }
 
 }  // namespace
+
+void overlay(scenario::Node& base, const scenario::Node& own, int depth) {
+  for (const scenario::Member& member : own.members) {
+    scenario::Node* const there = base.find(member.name);
+    const bool merges = depth > 0 && there != nullptr && there->kind == scenario::Kind::object &&
+                        member.value.kind == scenario::Kind::object;
+    if (member.value.kind == scenario::Kind::null) {
+      std::erase_if(base.members, [&](const auto& one) { return one.name == member.name; });
+    } else if (merges) {
+      overlay(*there, member.value, depth - 1);
+    } else if (there != nullptr) {
+      *there = member.value;
+    } else {
+      base.members.push_back(member);
+    }
+  }
+}
 
 Description described_by(const scenario::Document& file, Reader& reader) {
   const Spot whole{&file.root(), ""};

@@ -15,6 +15,10 @@ struct Description {
   scenario::Document with_scenario;
 };
 
+/// Copies `own` over `base`. Objects are merged down to `depth` levels, and replaced below. null
+/// removes a key.
+void overlay(scenario::Node& base, const scenario::Node& own, int depth);
+
 /// Merges the file with the built-in product that "like" names. The file's keys replace that
 /// product's keys. Within "parameters", only the named keys of each parameter are replaced. null
 /// removes a key or a parameter.

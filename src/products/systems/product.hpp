@@ -128,6 +128,13 @@ struct Turns {
   std::vector<Turn> at_most, at_least;  ///< Sane limits, which the product itself need not have.
 };
 
+/// An entry of "not_simulated".
+struct Gap {
+  std::string text;
+  std::string remark_with = {};  ///< `check` prints the text for a setting with this "NAME=VALUE".
+  bool matters_with_loss = false, matters_with_cuts = false;
+};
+
 struct Product {
   std::string name, title, verdict, assumed, advice, record;
   std::string like, fixed, rollout, caution;
@@ -163,8 +170,8 @@ struct Product {
   bool has_own_ways = false;
   std::vector<std::string> known_by;
   Metrics metrics;
-  std::vector<std::string> simulated, not_simulated, corrections, sources;
-  std::vector<std::size_t> gaps_with_loss, gaps_with_cuts;  ///< Places in `not_simulated`.
+  std::vector<std::string> simulated, corrections, sources;
+  std::vector<Gap> gaps;
   std::string hang;  ///< The parameter that says how long the assumed troubles last, or nothing.
   /// What people take for a setting, with what holds instead.
   std::vector<std::pair<std::string, std::string>> instead;

@@ -49,7 +49,6 @@ class ProductReader {
     read_variants(out);
     read_cure_and_former(out);
     out.simulated = reader_.texts(whole_, "simulated", true);
-    read_gaps(out);
     out.corrections = reader_.texts(whole_, "corrections");
     out.sources = reader_.texts(whole_, "sources", true);
     reader_.get(whole_, "scenario", true);
@@ -72,20 +71,6 @@ class ProductReader {
       if (!reader_.object(spot, {"from", "to"})) continue;
       out.releases.push_back(
           {reader_.text(spot, "from", true), reader_.text(spot, "to", !out.releases.empty())});
-    }
-  }
-
-  void read_gaps(Product& out) {
-    constexpr std::array<std::string_view, 2> kFaults{"loss", "cuts"};
-    for (const Spot& entry : reader_.entries(reader_.get(whole_, "not_simulated"))) {
-      const bool is_plain = entry.node->kind != scenario::Kind::object;
-      if (!is_plain && reader_.object(entry, {"text", "matters_with"})) {
-        for (const Spot& fault : reader_.entries(reader_.get(entry, "matters_with", true)))
-          (reader_.word(fault, kFaults) == 0 ? out.gaps_with_loss : out.gaps_with_cuts)
-              .push_back(out.not_simulated.size());
-      }
-      out.not_simulated.push_back(is_plain ? reader_.text(entry)
-                                           : reader_.text(entry, "text", true));
     }
   }
 

@@ -1,8 +1,10 @@
-// Reads "config" and "metrics" of a product's file: how settings are written and alarms exported.
+// Reads what `check` needs of a product's file: "config", "not_simulated" and "metrics".
 
 #include <array>
+#include <map>
 #include <string_view>
 
+#include "systems/like.hpp"
 #include "systems/read_facts.hpp"
 
 namespace flatline::systems {
@@ -33,14 +35,21 @@ config::Disuse disuse_of(Reader& reader, const Spot& spot) {
           reader.text(spot, "why", true)};
 }
 
+config::Unsimulated rule_of(Reader& reader, const Spot& spot) {
+  constexpr std::array<std::string_view, 6> kEffects{"slower", "sooner", "both",
+                                                     "blind",  "spare",  "nothing"};
+  const auto effect =
+      static_cast<config::Effect>(reader.word(reader.get(spot, "can", true), kEffects));
+  return {reader.texts(spot, "keys", true), effect,
+          reader.text(spot, "why", effect != config::Effect::nothing), reader.texts(spot, "unless"),
+          reader.texts(spot, "unsure")};
+}
+
 std::vector<config::Unsimulated> unsimulated_of(Reader& reader, const Spot& way) {
   std::vector<config::Unsimulated> out;
   for (const Spot& one : reader.entries(reader.get(way, "unsimulated"))) {
-    if (!reader.object(one, {"keys", "can", "why"})) continue;
-    const std::size_t effect =
-        reader.word(reader.get(one, "can", true), Words4{"slower", "sooner", "both", "blind"});
-    out.push_back({reader.texts(one, "keys", true), static_cast<config::Effect>(effect),
-                   reader.text(one, "why", true)});
+    if (reader.object(one, {"keys", "can", "why", "unless", "unsure"}))
+      out.push_back(rule_of(reader, one));
   }
   for (const auto& [key, most] : pairs_of(reader, way, "not_simulated", nullptr))
     out.push_back({{std::string(key).append(">").append(most)},
@@ -56,20 +65,48 @@ void read_refusals(Reader& reader, const Spot& spot, config::Way& way) {
   }
 }
 
+// true for all settings, or a list of them.
+config::Paths lacking_defaults(Reader& reader, const Spot& way, const Product& product) {
+  const Spot spot = reader.get(way, "lacks_defaults");
+  if (!spot || spot.node->kind == scenario::Kind::boolean)
+    return reader.flag(way, "lacks_defaults") ? product.names() : config::Paths();
+  config::Paths out = reader.texts(way, "lacks_defaults");
+  for (const std::string& name : out) {
+    if (!product.place_of(name))
+      reader.add(spot, scenario::in_quotes(name) + " is no parameter", "true, or names of settings",
+                 nearest_name(name, product.names()));
+  }
+  return out;
+}
+
 constexpr Words4 kBlocks{"merged", "each", "apart", "by_line"};
 
 config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   config::Way way;
-  if (!reader.object(
-          spot,
-          {"signs",    "unless",     "under",    "names",           "env",        "common",
-           "blocks",   "inside",     "with",     "without",         "resets",     "nodes",
-           "version",  "syntax",     "units",    "guessed",         "bare",       "defaults",
-           "notes",    "as",         "largest",  "largest_default", "not_behind", "not_simulated",
-           "needs",    "in_yaml",    "roles",    "unlike",          "includes",   "whole_with",
-           "unset",    "same",       "only",     "refuses",         "rooted",     "lacks_defaults",
-           "unknown",  "off",        "sections", "traits",          "disuse",     "implies",
-           "harmless", "unsimulated"}))
+  if (!reader.object(spot, {"signs",      "unless",
+                            "under",      "names",
+                            "env",        "common",
+                            "blocks",     "inside",
+                            "with",       "without",
+                            "resets",     "nodes",
+                            "version",    "syntax",
+                            "units",      "guessed",
+                            "bare",       "defaults",
+                            "notes",      "as",
+                            "largest",    "largest_default",
+                            "not_behind", "not_simulated",
+                            "needs",      "in_yaml",
+                            "roles",      "unlike",
+                            "includes",   "whole_with",
+                            "unset",      "same",
+                            "only",       "refuses",
+                            "rooted",     "lacks_defaults",
+                            "unknown",    "off",
+                            "sections",   "traits",
+                            "disuse",     "implies",
+                            "harmless",   "unsimulated",
+                            "name",       "like",
+                            "fallback"}))
     return way;
   way.signs = reader.texts(spot, "signs");
   way.unless = reader.texts(spot, "unless");
@@ -122,11 +159,49 @@ config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   way.traits = reader.texts(spot, "traits");
   way.disuse = disuse_of(reader, reader.get(spot, "disuse"));
   way.is_rooted = reader.flag(spot, "rooted");
-  way.lacks_defaults = reader.flag(spot, "lacks_defaults");
+  way.is_fallback = reader.flag(spot, "fallback");
+  way.lacks_defaults = lacking_defaults(reader, spot, product);
   way.has_release_zero =
       !product.releases.empty() && product.releases.back().from.starts_with("0.");
   read_refusals(reader, spot, way);
   return way;
+}
+
+// A way with "like" inherits the keys that it lacks from the earlier way of that "name".
+void read_ways(Reader& reader, const Spot& list, Product& out) {
+  std::map<std::string, scenario::Node> named;
+  for (const Spot& spot : reader.entries(list)) {
+    scenario::Node whole = *spot.node;
+    if (const Spot like = reader.get(spot, "like")) {
+      const auto base = named.find(reader.text(like));
+      if (base == named.end()) {
+        reader.add(like, "no way above has this name", "the \"name\" of an earlier way");
+        continue;
+      }
+      whole = base->second;
+      overlay(whole, *spot.node, 0);
+    }
+    out.ways.push_back(way_of(reader, {&whole, spot.pointer}, out));
+    if (const Spot name = reader.get(spot, "name")) named[reader.text(name)] = std::move(whole);
+  }
+}
+
+// The keys of an entry count in all ways.
+Gap gap_of(Reader& reader, const Spot& entry, Product& out) {
+  if (entry.node->kind != scenario::Kind::object) return {reader.text(entry)};
+  reader.object(entry, {"text", "matters_with", "keys", "can", "why", "unless", "unsure", "only",
+                        "remark_with"});
+  Gap gap{reader.text(entry, "text", true), reader.text(entry, "remark_with")};
+  constexpr std::array<std::string_view, 2> kFaults{"loss", "cuts"};
+  for (const Spot& fault : reader.entries(reader.get(entry, "matters_with")))
+    (reader.word(fault, kFaults) == 0 ? gap.matters_with_loss : gap.matters_with_cuts) = true;
+  if (reader.get(entry, "keys") || reader.get(entry, "can")) {
+    const config::Unsimulated rule = rule_of(reader, entry);
+    for (config::Way& way : out.ways) way.unsimulated.push_back(rule);
+  }
+  const config::Pairs only = pairs_of(reader, entry, "only", nullptr);
+  for (config::Way& way : out.ways) way.only.append_range(only);
+  return gap;
 }
 
 void read_metrics(Reader& reader, const Spot& spot, Metrics& out) {
@@ -147,10 +222,11 @@ void read_metrics(Reader& reader, const Spot& spot, Metrics& out) {
 }  // namespace
 
 void read_ways_and_metrics(Reader& reader, const Spot& whole, Product& out) {
-  for (const Spot& spot : reader.entries(reader.get(whole, "config")))
-    out.ways.push_back(way_of(reader, spot, out));
+  read_ways(reader, reader.get(whole, "config"), out);
   // Without "config", a default way finds the settings by their names.
   if (out.ways.empty()) out.ways.emplace_back();
+  for (const Spot& entry : reader.entries(reader.get(whole, "not_simulated")))
+    out.gaps.push_back(gap_of(reader, entry, out));
   out.known_by = reader.texts(whole, "known_by");
   read_metrics(reader, reader.get(whole, "metrics"), out.metrics);
 }

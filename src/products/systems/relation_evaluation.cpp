@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "base/text.hpp"
+#include "config/condition.hpp"
 #include "config/word_kinds.hpp"
 #include "systems/product.hpp"
 
@@ -111,7 +112,7 @@ const RelationContext::FactValue& RelationContext::read(std::size_t place) const
     const SharedTexts& texts = fact.is_beside ? layer->beside : layer->own;
     for (std::size_t i = 0; texts && i < texts->size(); ++i) {
       for (const std::string& path : fact.mentions) {
-        if ((*texts)[i].mentions(path)) out.amount = 1;
+        if (config::holds((*texts)[i], path)) out.amount = 1;
       }
     }
   } else if ((out.given = given_in(*layer, fact))) {

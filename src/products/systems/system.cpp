@@ -268,16 +268,18 @@ const std::vector<std::string>& System::simulated() const {
 }
 std::string System::gaps_sentence(bool has_loss, bool has_cuts) const {
   std::string out;
-  for (std::size_t gap = 0; gap < product_->not_simulated.size(); ++gap) {
-    if ((has_loss && std::ranges::contains(product_->gaps_with_loss, gap)) ||
-        (has_cuts && std::ranges::contains(product_->gaps_with_cuts, gap)))
-      out += " " + product_->not_simulated[gap];
+  for (const Gap& gap : product_->gaps) {
+    if ((has_loss && gap.matters_with_loss) || (has_cuts && gap.matters_with_cuts))
+      out += " " + gap.text;
   }
   return out.empty() ? out : "Not simulated:" + out;
 }
 
-const std::vector<std::string>& System::not_simulated() const {
-  return product_->not_simulated;
+std::vector<std::string> System::not_simulated() const {
+  std::vector<std::string> out;
+  out.reserve(product_->gaps.size());
+  for (const Gap& gap : product_->gaps) out.push_back(gap.text);
+  return out;
 }
 const std::vector<std::string>& System::corrections() const {
   return product_->corrections;

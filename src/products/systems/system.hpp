@@ -307,7 +307,9 @@ class System {
   /// For `explain`: what is simulated, what is not, what is often said and wrong, where the facts
   /// are from.
   [[nodiscard]] const std::vector<std::string>& simulated() const;
-  [[nodiscard]] const std::vector<std::string>& not_simulated() const;
+  [[nodiscard]] std::vector<std::string> not_simulated() const;
+  /// Those of them that come with the value of a setting.
+  [[nodiscard]] std::vector<std::string> gaps_of_setting() const;
   /// Names those of them that matter in a world with such faults. Empty if none does.
   [[nodiscard]] std::string gaps_sentence(bool has_loss, bool has_cuts) const;
   [[nodiscard]] const std::vector<std::string>& corrections() const;

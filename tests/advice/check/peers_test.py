@@ -40,7 +40,7 @@ class Settings(GateTest):
                      "from flask_socketio import SocketIO\nio = SocketIO(app, ping_timeout=120)\n"):
             answer = self.judged(BROKEN, self.write("app.py", text), "--within", "100s", *FEW)
             self.assertEqual(answer["system"], "socket.io")
-            self.assertIn("within 2 min 25 s", answer["sentence"])
+            self.assertIn("within 4 min 25 s", answer["sentence"])
         for name, text in (("a.py", "import websockets\nwebsockets.serve(echo, ping_interval=25)\n"),
                            ("nats_client.py", "import nats\nnats.connect(ping_interval=20)\n"),
                            ("a.env", "PING_INTERVAL=25\n"), ("a.yaml", "ping_interval: 25\nping_timeout: 9\n")):

@@ -13,7 +13,7 @@ HAZELCAST_XML = ('<hazelcast>\n<cluster-name>a</cluster-name>\n<network><failure
 HDFS = ("<configuration><property><name>dfs.namenode.avoid.write.stale.datanode</name><value>{}</value></property>"
         "</configuration>\n")
 GRPC_CLIENT = "p := keepalive.ClientParameters{{\n\tTime: 30 * time.Second,\n\tPermitWithoutStream: {},\n}}\n"
-GRPC_SERVER = "e := keepalive.EnforcementPolicy{{\n\tMinTime: 30 * time.Second,\n{}}}\n"
+GRPC_SERVER = "e := keepalive.EnforcementPolicy{{\n\tMinTime: 15 * time.Second,\n{}}}\n"
 NLB = 'resource "aws_lb_target_group" "db" {\n  protocol = "TCP"\n  health_check {\n    interval = 10\n  }\n}\n'
 
 

@@ -123,7 +123,8 @@ VALUES = {
         "failover-timeout": ("60000", "0")},
     "serf": {"profile": ("wan", "moon")},
     "socket.io": {
-        "pingInterval": ("10000", "0"), "pingTimeout": ("60000", "0"), "server_pause_every": ("1h", "0s"),
+        "pingInterval": ("10000", "0"), "pingTimeout": ("60000", "0"), "server": ("python", "ruby"),
+                  "server_pause_every": ("1h", "0s"),
         "server_pause_length": ("9s", "0s")},
     "spark": {
         "spark.network.timeout": ("300s", "10s"), "spark.executor.heartbeatInterval": ("20s", "120s"),
@@ -187,7 +188,7 @@ class Systems(ProductTest):
         self.assertIn("sessionTimeout 60000 is more than maxSessionTimeout (40000): 40000 is granted.", done.err)
         for given in ("advert_int=0", "advert_int=0.5"):
             self.assertIn("1 is granted", self.succeed("validate", "keepalived", "--set", given).err)
-        self.assertIn("10 is granted", self.succeed("validate", "grpc", "--set", "Time=5").err)
+        self.assertRegex(self.succeed("validate", "grpc", "--set", "Time=5").err, r"Go and Java.*10\sis\sgranted")
         self.assertIn("1s is granted", self.succeed("validate", "consul-checks", "--set", "interval=500ms").err)
         self.assertEqual(self.succeed("validate", "zookeeper", "--set", "sessionTimeout=60s", "--set",
                                       "tickTime=3000").err.count("\n"), 1)
