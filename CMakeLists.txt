@@ -4,6 +4,15 @@ set(CMAKE_OSX_DEPLOYMENT_TARGET 13.3 CACHE STRING "The first macOS with to_chars
 file(STRINGS CITATION.cff flatline_version REGEX "^version: ")
 string(REPLACE "version: " "" flatline_version "${flatline_version}")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS CITATION.cff)
+# pip builds with the system's compiler. If that is too old, it takes the one that tools/prepare has fetched.
+if(SKBUILD AND NOT CMAKE_CXX_COMPILER)
+  find_program(newer_compiler NAMES g++-16 g++ PATHS ${CMAKE_CURRENT_LIST_DIR}/build/toolchain/commands
+               ${CMAKE_CURRENT_LIST_DIR}/build/second-gcc NO_DEFAULT_PATH NO_CACHE)
+  execute_process(COMMAND sh -c "\${CXX:-c++} -dumpversion" OUTPUT_VARIABLE own_version ERROR_QUIET)
+  if(newer_compiler AND NOT own_version VERSION_GREATER_EQUAL 16)
+    set(CMAKE_CXX_COMPILER ${newer_compiler})
+  endif()
+endif()
 project(flatline VERSION ${flatline_version} LANGUAGES CXX
         DESCRIPTION "Which heartbeat settings to run, by simulation")
 
@@ -22,7 +31,9 @@ endif()
 
 # Cross compilers lag behind, so the checks for other machines take the newest that there is.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
-  message(FATAL_ERROR "${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}; expected 16 or later")
+  message(FATAL_ERROR "${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}; expected 16 or later. "
+                      "In a checkout, ./tools/prepare fetches it: pip then takes it by itself, and cmake if "
+                      "the folder that it prints is first on the PATH.")
 endif()
 # The installed headers ask only for C++20, because they compile inside users' programs.
 set(CMAKE_CXX_STANDARD 23)
@@ -64,7 +75,6 @@ else()
   find_package(Boost 1.74 CONFIG REQUIRED COMPONENTS program_options)
   find_package(Eigen3 REQUIRED NO_MODULE)  # 3.4 or later. Eigen 5 refuses a request for 3.4.
   find_package(nlohmann_json 3.11 REQUIRED)
-  find_package(fmt 9 REQUIRED)
 endif()
 
 configure_file(cmake/build_info.hpp.in generated/build_info.hpp)
@@ -92,7 +102,6 @@ endif()
 # The modules by group, and beside each the modules that it may include (docs/development/ARCHITECTURE.md).
 # tests/project/architecture checks the same table against every #include.
 set(json nlohmann_json::nlohmann_json)
-set(fmt fmt::fmt-header-only)
 flatline_module(core/base       INSTALLED                            PRIVATE Boost::headers utf8proc::utf8proc)
 flatline_module(core/random     INSTALLED USES base                  PRIVATE Boost::headers)
 flatline_module(core/detect     INSTALLED USES base)
@@ -141,9 +150,9 @@ target_link_libraries(flatline_library INTERFACE ${flatline_libraries} Threads::
 
 if(NOT FLATLINE_CORE_ONLY)
   flatline_module(products/config        USES base                      PRIVATE yaml::yaml ${json} COLD -Og)
-  flatline_module(products/systems       USES base detect scenario config PRIVATE ${fmt} COLD -Og)
+  flatline_module(products/systems       USES base detect scenario config COLD -Og)
   flatline_module(products/product_study USES base random detect world qos oracle scenario sim results sweep init loading
-                                              folders report systems PRIVATE ${json} ${fmt} COLD -Og)
+                                              folders report systems PRIVATE ${json} COLD -Og)
 
   flatline_module(logs/trace             USES base random               PRIVATE ZLIB::ZLIB yaml::yaml ${json}
                                          rapidjson::rapidjson COLD -O1)
@@ -151,18 +160,18 @@ if(NOT FLATLINE_CORE_ONLY)
   flatline_module(logs/live              USES base trace                COLD -Og)
   flatline_module(logs/scenario_readers  USES base loading trace COLD -Og)
   flatline_module(logs/recordings        USES base random detect qos scenario sim results sweep loading conclusion report
-                                              systems product_study trace fit PRIVATE ${json} ${fmt} COLD -Og)
+                                              systems product_study trace fit PRIVATE ${json} COLD -Og)
   flatline_module(logs/watch             USES base detect qos scenario sim conclusion report product_study trace live
                                               recordings PRIVATE ${json} COLD -Og)
 
   flatline_module(advice/tune            USES base random world qos oracle scenario sim rare results sweep loading
                                               conclusion report story systems product_study trace recordings
-                                         PRIVATE ${json} ${fmt} COLD -Og)
+                                         PRIVATE ${json} COLD -Og)
   flatline_module(advice/check           USES base qos scenario results sweep loading conclusion report config systems
-                                              product_study trace recordings tune PRIVATE ${json} ${fmt} COLD -Og)
+                                              product_study trace recordings tune PRIVATE ${json} COLD -Og)
 
   flatline_module(extras/explain         USES base detect qos oracle scenario results sweep loading report story systems
-                                              product_study PRIVATE ${json} ${fmt} COLD -Og)
+                                              product_study PRIVATE ${json} COLD -Og)
   flatline_module(extras/evidence        USES base qos scenario sim results sweep conclusion report product_study
                                          PRIVATE ${json} COLD -Og)
   flatline_module(extras/shards          USES base results sweep report product_study PRIVATE ${json} COLD -Og)

@@ -11,7 +11,6 @@ dependencies:
   - libboost-devel
   - eigen
   - nlohmann_json
-  - fmt
   - catch2
   - zlib
   - yaml

@@ -31,7 +31,7 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
       endforeach()
       set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/cmake/notices.txt)
       file(READ ${PROJECT_SOURCE_DIR}/cmake/notices.txt notices)
-      foreach(file IN ITEMS doc/libfmt-dev/copyright doc/libyaml-dev/copyright doc/nlohmann-json3-dev/copyright
+      foreach(file IN ITEMS doc/libyaml-dev/copyright doc/nlohmann-json3-dev/copyright
                             doc/rapidjson-dev/copyright doc/libutf8proc-dev/copyright
                             doc/zlib1g/copyright doc/libc6/copyright common-licenses/LGPL-2.1)
         set(text "This system lacked the file when the program was built. The site above has the terms.\n")

@@ -12,15 +12,15 @@ die() {
 # A command that is there counts, wherever it came from; of libraries only the package is known.
 needed_commands=(ninja:ninja-build python3:python3)
 optional_commands=(ccache:ccache) # They are installed only where apt can be used.
-needed_libraries=(libboost-program-options-dev libboost-dev libeigen3-dev nlohmann-json3-dev libfmt-dev catch2 zlib1g-dev
+needed_libraries=(libboost-program-options-dev libboost-dev libeigen3-dev nlohmann-json3-dev catch2 zlib1g-dev
   libyaml-dev rapidjson-dev libutf8proc-dev)
 notebook_packages=(python3-nbclient python3-nbformat python3-ipykernel python3-pandas python3-matplotlib)
 slurm_packages=(slurm-wlm munge)
 product_packages=(corosync default-jdk-headless erlang-base etcd-client etcd-server frr galera-4 haproxy iproute2
   keepalived mariadb-server nats-server patroni postgresql procps prometheus python3-etcd rabbitmq-server redis-server
   serf zookeeper)
-lint_commands=(clang-tidy-22:clang-tidy-22 clang++-22:clang-22 flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
-  eslint:eslint tsc:node-typescript)
+lint_commands=(clang-format-22:clang-format-22 clang-tidy-22:clang-tidy-22 clang++-22:clang-22 flake8:flake8 mypy:mypy
+  shellcheck:shellcheck git:git eslint:eslint tsc:node-typescript)
 playground_commands=(xz:xz-utils bzip2:bzip2)
 conda_prefix= # The environment that the build uses, if any.
 
@@ -80,7 +80,7 @@ has_new_cmake() { has cmake && is_at_least "$(cmake --version | sed -n 's/^cmake
 # has_libraries PREFIX: whether a conda environment has the libraries of environment.yml.
 has_libraries() {
   local name
-  for name in boost/program_options.hpp eigen3 nlohmann fmt catch2 zlib.h yaml.h rapidjson utf8proc.h; do
+  for name in boost/program_options.hpp eigen3 nlohmann catch2 zlib.h yaml.h rapidjson utf8proc.h; do
     [ -e "$1/include/$name" ] || return 1
   done
 }
@@ -117,13 +117,25 @@ TEXT
   done
 }
 
+# Some systems, such as Ubuntu 26.04, have GCC 16 only as g++-16. Links give it the usual names.
+use_second_gcc() {
+  local folder=$root/build/second-gcc name
+  if ! has g++-16; then
+    ! conda_program >/dev/null && has_root && as_root apt-get update -q >/dev/null &&
+      apt-cache show g++-16 >/dev/null 2>&1 && install g++-16 || return 1
+  fi
+  mkdir -p "$folder"
+  for name in c++:g++ g++:g++ cc:gcc gcc:gcc; do ln -sf "$(command -v "${name#*:}-16")" "$folder/${name%:*}"; done
+  export PATH=$folder:$PATH
+}
+
 # Puts GCC 16 and CMake 4.4 on the PATH. Where the system's are older, conda-forge's build with the system's libraries.
 use_toolchain() {
   local folder=$root/build/toolchain machine
-  if has_new_gcc && has_new_cmake; then return; fi
+  if has_new_cmake && { has_new_gcc || use_second_gcc; }; then return; fi
   [ -e "$folder/flatline-packages" ] || conda_program >/dev/null ||
     die "flatline needs GCC 16 and CMake 4.4, or later; g++ or cmake is older, or missing.
-Install them, or put micromamba, mamba or conda on the PATH to fetch them."
+Put micromamba, mamba or conda on the PATH, and this command fetches both."
   is_installed libc6-dev || install libc6-dev || die "apt-get could not install: libc6-dev"
   machine=$(uname -m)
   make_environment "$folder" "gxx_impl_linux-${machine/x86_/}>=16" 'cmake>=4.4'

@@ -52,7 +52,7 @@ inline std::optional<Flaw> flaw_of_controller(const ControllerSettings& it) {
   if (std::find(it.watched.begin(), it.watched.end(), it.controller.front()) != it.watched.end())
     return Flaw{"nodes", "the controller does not watch itself", "other nodes"};
   if (it.evict.has_value() == it.copy.has_value())
-    return Flaw{"copy", "it does not say what happens when a node is dead",
+    return Flaw{"copy", "a controller does one thing when a node is dead",
                 "either \"evict\" or \"copy\"", "controller"};
   return std::nullopt;
 }
@@ -125,7 +125,8 @@ inline constexpr auto kShape<It> = shape<It>(
           key::above(0), key::tuned(Tunes::shipped_wait)),
     field("check_every", &It::check_every, "Time between two checks of the controller.",
           key::above(0), key::setting),
-    field("evict", &It::evict, "The controller moves the work of dead nodes.", key::setting),
+    field("evict", &It::evict, "The controller moves the work of dead nodes. It does so unless there is `copy`.",
+          key::setting),
     field("copy", &It::copy, "The controller has the data of dead nodes copied.", key::setting),
     Rule<It>{protocol::flaw_of_controller});
 

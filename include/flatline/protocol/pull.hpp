@@ -59,7 +59,10 @@ inline std::optional<Flaw> too_slow(const PullSettings& pull) {
 inline std::optional<Flaw> lacks_own_connection(const PullSettings& pull) {
   const Asking& asks = pull.asks;
   if (asks.interval_after_failure && !asks.after_reply)
-    return Flaw{"interval_after_failure", "has no effect on a grid", R"("next": "after_reply")"};
+    return Flaw{"interval_after_failure", "has no effect while checks keep a fixed schedule",
+                asks.connects_anew()
+                    ? R"("next": "after_reply" beside it)"
+                    : R"("next": "after_reply" and "connection": "each_check" beside it, over TCP)"};
   if (asks.connects_anew()) return std::nullopt;
   const char* const key = asks.exchange                 ? "exchange"
                           : asks.connect_timeout        ? "connect_timeout"
@@ -69,7 +72,7 @@ inline std::optional<Flaw> lacks_own_connection(const PullSettings& pull) {
                                                         : nullptr;
   if (key == nullptr) return std::nullopt;
   return Flaw{key, "applies only to checks that open a connection of their own",
-              R"("connection": "each_check" beside it)"};
+              R"("connection": "each_check" beside it, over TCP)"};
 }
 
 }  // namespace flatline::protocol

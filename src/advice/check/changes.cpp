@@ -1,9 +1,8 @@
 // With --against: finds the changed lines that may affect a setting, and that were not understood.
 // Such a line rules out "no worse than before".
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <iterator>
 #include <map>
 
@@ -293,13 +292,13 @@ void doubt_changes_of(std::size_t p, const std::vector<FileChange>& changes, Gat
         added == nullptr && (is_excused || is_strict) ? first_unclear(was, is, true) : added;
     if (one == nullptr) continue;
     const std::string& file = (change.now != nullptr ? change.now : change.before)->name;
-    const std::string what = added != nullptr ? fmt::format("{}:{} has changed", file, one->line)
+    const std::string what = added != nullptr ? std::format("{}:{} has changed", file, one->line)
                              : change.now != nullptr
-                                 ? fmt::format("{} has lost its line {}", file, one->line)
-                                 : fmt::format("{} is gone", change.before->place);
+                                 ? std::format("{} has lost its line {}", file, one->line)
+                                 : std::format("{} is gone", change.before->place);
     gate.doubts.push_back(
         {{Promise::cannot_tell,
-          fmt::format(
+          std::format(
               "{}, which may bear on {} in a way that flatline cannot follow.", what,
               one->setting.empty() ? "a setting of " + product.now.product.name() : one->setting),
           file, added != nullptr ? one->line : 1},

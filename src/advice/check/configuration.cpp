@@ -2,9 +2,8 @@
 
 #include "check/configuration.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <set>
 #include <utility>
 
@@ -134,7 +133,7 @@ class SetupMaker {
           given != nullptr || !reading_.texts || std::ranges::none_of(*reading_.texts, includes);
       off.why_unknown =
           !off.is_off ? "may stand in an included file"
-                      : fmt::format("is {}, so a dead {} may never be noticed",
+                      : std::format("is {}, so a dead {} may never be noticed",
                                     given != nullptr
                                         ? value
                                         : "off without " +
@@ -352,7 +351,7 @@ Configuration configuration_of(const DetectedProduct& detected, const std::vecto
 }
 
 std::string unread_text(const config::UnreadKey& key) {
-  return fmt::format("{} ({}:{}) {}.", key.key, key.file, key.line, key.why);
+  return std::format("{} ({}:{}) {}.", key.key, key.file, key.line, key.why);
 }
 
 std::vector<std::string> remarks_on(const Setup& setup) {

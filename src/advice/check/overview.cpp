@@ -1,9 +1,8 @@
 // The verdict on all products together, and its screen: a line for each product, then the
 // conflicts, then the time until requests work again.
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/rates.hpp"
 #include "base/words.hpp"
@@ -27,12 +26,12 @@ std::string after_colon(std::string text) {
 std::string stack_reason(const JudgedStack& stack) {
   const systems::Recovery& recovery = stack.recovery;
   if (!recovery.unknown.empty())
-    return fmt::format(
+    return std::format(
         "the time until writes work with {0} depends on {1}, which is not known; "
         "give its value with --set {1}=VALUE.",
         recovery.title, recovery.unknown);
   const std::string share = share_of_crashes(*stack.target);
-  return fmt::format("with {}, all writes work {}{} after a crash of {}{}; the limit is {}.{}",
+  return std::format("with {}, all writes work {}{} after a crash of {}{}; the limit is {}.{}",
                      recovery.title, share.empty() ? "" : "within ",
                      report::format_detection_time(stack.seconds, stack.target->most),
                      recovery.crash, share.empty() ? " on average" : " in " + share + " of cases",
@@ -60,10 +59,10 @@ std::string held_reason(const Gate& gate) {
   const bool is_one_target =
       gate.scenarios.empty() && gate.products.front().weakest().now.each.size() == 1;
   const JudgedStack* const stack = timed_stack(gate);
-  return fmt::format("{} meet your target{}.{}",
+  return std::format("{} meet your target{}.{}",
                      names.size() <= kMostNamed ? joined(names, " and ")
-                     : gate.scenarios.empty()   ? fmt::format("all {} products", names.size())
-                                                : fmt::format("all {} settings", names.size()),
+                     : gate.scenarios.empty()   ? std::format("all {} products", names.size())
+                                                : std::format("all {} settings", names.size()),
                      is_one_target ? "" : "s",
                      stack != nullptr ? " " + report::capital(stack_reason(*stack)) : "");
 }
@@ -119,7 +118,7 @@ report::PageTable table_of_products(const Gate& gate, const Ruling& ruling) {
 }
 
 std::string crash_heading(const systems::Recovery& recovery) {
-  return fmt::format("after a crash of {}{}", recovery.crash,
+  return std::format("after a crash of {}{}", recovery.crash,
                      recovery.failure.empty() ? "" : ", if " + recovery.failure);
 }
 
@@ -144,7 +143,7 @@ report::Waterfall picture_of(const systems::Recovery& recovery) {
   report::Waterfall out{
       "layers.svg",
       report::capital(crash_heading(recovery)),
-      fmt::format("{}. Each bar ends at the mean time of its step, and its line at the time for 99 "
+      std::format("{}. Each bar ends at the mean time of its step, and its line at the time for 99 "
                   "% of crashes. The old server is given up side by side with the failover. The "
                   "upright line marks when all writes work.",
                   recovery.title),
@@ -245,7 +244,7 @@ class Overview {
                                    conflicts_.begin() + static_cast<std::ptrdiff_t>(conflicts));
     if (conflicts < conflicts_.size())
       shown.push_back(
-          fmt::format("Conflicts and remarks not shown here: {}.", conflicts_.size() - conflicts));
+          std::format("Conflicts and remarks not shown here: {}.", conflicts_.size() - conflicts));
     if (recovery() == nullptr) {
       page_.closing.insert(page_.closing.begin(), shown.begin(), shown.end());
       return;
@@ -258,7 +257,7 @@ class Overview {
     if (!gate_.conflicts.empty()) page_.sections.push_back({"Conflicts and their sources", {}});
     for (const JudgedConflict& one : gate_.conflicts)
       page_.sections.back().paragraphs.push_back(
-          fmt::format("{} Source: {}.", conflict_sentence(one), one.conflict.source));
+          std::format("{} Source: {}.", conflict_sentence(one), one.conflict.source));
     if (recovery() != nullptr) {
       page_.waterfall = picture_of(*recovery());
       page_.sections.push_back(
@@ -277,7 +276,7 @@ class Overview {
         report::PageTable& table = page_.tables.emplace_back(table_of_steps(stack.recovery, true));
         const config::Block& block = stack.front->block;
         table.heading =
-            fmt::format("{}: {} ({}:{})", stack.recovery.title, block.name, block.file, block.line);
+            std::format("{}: {} ({}:{})", stack.recovery.title, block.name, block.file, block.line);
         table.is_aside = true;
         table.is_early = false;
       }
@@ -291,7 +290,7 @@ class Overview {
       for (const Finding& finding : product.findings) {
         const config::Given at = line_of(finding);
         blocks.rows.push_back({product.now.product.name(), finding.now.setup->block.name,
-                               fmt::format("{}:{}", at.file, at.line),
+                               std::format("{}:{}", at.file, at.line),
                                verdict_word(finding.promise, finding.is_excused)});
       }
     }

@@ -1,8 +1,7 @@
 // Gives each product its files, its earlier files, its part of --set and its evidence.
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/failure.hpp"
 #include "base/text.hpp"
@@ -273,7 +272,7 @@ void share_evidence(const EvidenceInput& all, Gate& gate) {
     }
   }
   gate.notes.push_back(
-      fmt::format("The evidence counts for {} alone.{}", joined(with, " and "),
+      std::format("The evidence counts for {} alone.{}", joined(with, " and "),
                   known == writers.end() ? " --system names another product." : ""));
 }
 
@@ -305,10 +304,10 @@ void take_files(const CheckRequest& request, Survey& now, std::optional<Survey>&
   for (std::size_t i = 0; i < now.off.size() && i < kMostOff; ++i) gate.notes.push_back(now.off[i]);
   if (now.off.size() > kMostOff)
     gate.notes.push_back(
-        fmt::format("Further blocks that are switched off: {}.", now.off.size() - kMostOff));
+        std::format("Further blocks that are switched off: {}.", now.off.size() - kMostOff));
   if (!now.unclaimed.empty() &&
       gate.files.files.size() + gate.files.scenarios.size() > now.unclaimed.size())
-    gate.notes.push_back(fmt::format("No setting of {} was found in {}.",
+    gate.notes.push_back(std::format("No setting of {} was found in {}.",
                                      request.system ? request.system->name() : "a product",
                                      some_of(now.unclaimed)));
 }
@@ -354,7 +353,7 @@ void sum_up_folders(const CheckRequest& request, Gate& gate) {
   if (unknown + unread > 0)
     gate.notes.insert(
         gate.notes.begin(),
-        fmt::format(
+        std::format(
             "Unknown: {} of {} of settings{}.", unknown,
             so_many(static_cast<std::int64_t>(blocks), "block"),
             unread > 0 ? ", and " + so_many(static_cast<std::int64_t>(unread), "file") : ""));
@@ -362,7 +361,7 @@ void sum_up_folders(const CheckRequest& request, Gate& gate) {
   const Configuration& first = gate.products.front().now;
   const std::string& file = first.setups.front().block.file;
   gate.doubts.push_back({{Promise::cannot_tell,
-                          fmt::format("no setting was found, and {0} only mentions {1}. To judge "
+                          std::format("no setting was found, and {0} only mentions {1}. To judge "
                                       "its defaults, add --system {1}.",
                                       file, first.product.name()),
                           file, 1}});

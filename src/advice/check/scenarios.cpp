@@ -1,11 +1,10 @@
 // The verdict on each scenario that was named, and its screen. The figures and the cautions are
 // those of the scenario's conclusion.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
+#include <format>
 #include <set>
 #include <tuple>
 
@@ -75,7 +74,7 @@ std::string clause_on(const CurrentSetting& now, const ScenarioFigure& figure) {
     headline[0] = small_letter(headline[0]);
     return headline + ".";
   }
-  return fmt::format(
+  return std::format(
       "{} {}; the limit is {}.{}",
       target.is_rate() ? report::alarm_word(c.grid) + "s" + state + " come"
       : share.empty()  ? "the mean time" + state + " is"
@@ -89,7 +88,7 @@ std::string clause_on(const CurrentSetting& now, const ScenarioFigure& figure) {
 std::string reason_for(const JudgedScenario& one, const ScenarioFigure* weakest) {
   const Complaint& at = one.complaint;
   const conclusion::Conclusion& c = one.now.conclusion;
-  const std::string setting = fmt::format("{} ({}:{})", one.name, at.file, at.line);
+  const std::string setting = std::format("{} ({}:{})", one.name, at.file, at.line);
   if (weakest == nullptr)
     return "there is no target for " + setting + ". Give --within or --at-most.";
   const conclusion::Limit& limit = c.asked.limits[weakest->target];
@@ -97,10 +96,10 @@ std::string reason_for(const JudgedScenario& one, const ScenarioFigure* weakest)
   const bool is_placed = !one.condition.empty() &&
                          !(is_of_groups && limit.measure == results::Measure::alarms_of_cluster);
   if (weakest->verdict == Verdict::met)
-    return fmt::format("{} meets your target{}{}.{}", setting,
+    return std::format("{} meets your target{}{}.{}", setting,
                        c.asked.limits.size() == 1 ? "" : "s", report::under(c.grid, "every"),
                        is_placed ? " The worst is " + one.condition + "." : "");
-  std::string out = fmt::format("with {}{}, {}", setting,
+  std::string out = std::format("with {}{}, {}", setting,
                                 !is_placed ? "" : (is_of_groups ? " in " : " and ") + one.condition,
                                 clause_on(one.now, *weakest));
   std::set<std::size_t> told{weakest->target};
@@ -114,7 +113,7 @@ std::string reason_for(const JudgedScenario& one, const ScenarioFigure* weakest)
   const ScenarioFigure* const old = one.before ? earlier_figure(*one.before, *weakest) : nullptr;
   if (old != nullptr && old->of_node.mean < old->measured.mean &&
       limit.measure == results::Measure::alarms_of_node && is_worse_on_average(*old, *weakest))
-    out += fmt::format(" For an average node, they come {}; before, they came {}.",
+    out += std::format(" For an average node, they come {}; before, they came {}.",
                        figure_text(weakest->of_node, limit), figure_text(old->of_node, limit));
   return out;
 }

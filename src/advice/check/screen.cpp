@@ -1,9 +1,8 @@
 // The screen and the page of `check`: the verdict, the two facts, a table, where the values are
 // from, and what to do next.
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/rates.hpp"
 #include "base/words.hpp"
@@ -103,7 +102,7 @@ class Screen {
     // The simulation has a check that works, so its figures say nothing about this one.
     if (finding_.is_blind()) return;
     const std::string compared = comparison_with_silences(advice);
-    page_.summary.push_back(fmt::format(
+    page_.summary.push_back(std::format(
         "{} setting {}.{}{}", finding_.key != nullptr ? "Without that key, the" : "This",
         facts_of(advice, one), compared.empty() ? "" : " ", compared));
     for (const std::string& reason : advice.reasons) say(reason, Need::always, true);
@@ -111,9 +110,9 @@ class Screen {
     std::vector<std::string> cases;
     cases.reserve(finding_.now.by_case.size());
     for (const auto& [title, seconds] : finding_.now.by_case)
-      cases.push_back(fmt::format("{} if {}", time_text(advice, seconds), title));
+      cases.push_back(std::format("{} if {}", time_text(advice, seconds), title));
     if (!cases.empty() && one.defect != Defect::no_trust)
-      say(fmt::format(
+      say(std::format(
               "It takes {}. The slower case counts for crashes, and the quicker one for pauses.",
               joined(cases, ", and ")),
           Need::much, true);
@@ -134,7 +133,7 @@ class Screen {
     const Shipping shipping = shipping_of(system_);
     if ((shipping == Shipping::above || shipping == Shipping::below) &&
         finding_.promise != Promise::broken && finding_.reason != Reason::unshipped)
-      say(fmt::format("The value of {} is {}.", system_.dial().name, beyond_text(system_)),
+      say(std::format("The value of {} is {}.", system_.dial().name, beyond_text(system_)),
           advice.record ? Need::little : Need::much, true);
   }
 
@@ -143,17 +142,17 @@ class Screen {
     for (const ShownSetting& one : settings_of(request_, setup_)) {
       if (one.source == ShownSetting::Source::assumed) {
         say(
-            fmt::format("The file does not say how many {0} there are, so {1} are assumed; "
+            std::format("The file does not say how many {0} there are, so {1} are assumed; "
                         "--set {0}=N gives the number.",
                         one.name, one.value));
       } else if (one.source == ShownSetting::Source::given && one.is_known &&
                  !std::ranges::contains(named_settings(finding_), one.name)) {
-        read.push_back(fmt::format("{} {} ({})", one.name, one.value, one.from));
+        read.push_back(std::format("{} {} ({})", one.name, one.value, one.from));
       }
     }
-    if (!read.empty()) say(fmt::format("Also read: {}.", joined(read, " and ")), Need::some);
+    if (!read.empty()) say(std::format("Also read: {}.", joined(read, " and ")), Need::some);
     if (const auto defaults = defaults_of(request_, setup_); !defaults.empty())
-      say(fmt::format("Not in the file, so judged with the default{}: {}.",
+      say(std::format("Not in the file, so judged with the default{}: {}.",
                       system_.release().empty() ? "" : " of releases " + system_.release(),
                       joined(defaults, " and ")),
           std::ranges::contains(defaults, system_.dial().name) ? Need::always : Need::much);
@@ -164,7 +163,7 @@ class Screen {
     for (const std::string& gaps : gaps_of(finding_)) say(gaps);
     const std::vector<std::string>& logs = request_.evidence.misplaced;
     if (!logs.empty())
-      say(fmt::format("Taken as evidence, not as {}: {}.",
+      say(std::format("Taken as evidence, not as {}: {}.",
                       logs.size() == 1 ? "a configuration" : "configurations", some_of(logs)),
           Need::much);
   }
@@ -180,7 +179,7 @@ class Screen {
             return target.is_rate() && record.as_read(*advice->choice().count, target,
                                                       conclusion::Bar::proof) != Verdict::met;
           });
-      say(fmt::format("Counted in {}, {}{}: {}.{}", record.form(), long_time(extent.seconds),
+      say(std::format("Counted in {}, {}{}: {}.{}", record.form(), long_time(extent.seconds),
                       extent.is_of_leader || !extent.knows_nodes
                           ? ""
                           : " on " + so_many(extent.nodes, "node"),
@@ -211,7 +210,7 @@ class Screen {
       const std::string rough =
           finding_.reason != Reason::margin
               ? ""
-              : fmt::format(" {} machines: {}.",
+              : std::format(" {} machines: {}.",
                             report::capital(std::string(name_of(*finding_.lost))),
                             meaning_of(*finding_.lost));
       say(advice->choice().machines() ? "The rates are assumed, not measured." + rough
@@ -255,14 +254,14 @@ class Screen {
       return "For your own figures, add --evidence with a record of pauses or heartbeats.";
     const OwnRecord own = own_record(system_);
     if (own.command.empty()) return "For your own figures, add  --evidence " + own.file;
-    return fmt::format("For your own figures, add --evidence {} from:  {}", own.file, own.command);
+    return std::format("For your own figures, add --evidence {} from:  {}", own.file, own.command);
   }
 
   // The same question to `tune`, from the same evidence.
   [[nodiscard]] std::string tune_command(const Advice& advice) const {
     const bool is_named = !request_.system_argument.empty() && request_.system &&
                           request_.system->name() == system_.name();
-    std::string out = fmt::format("flatline tune {}{}",
+    std::string out = std::format("flatline tune {}{}",
                                   advice.record ? request_.evidence.arguments + " --system " : "",
                                   is_named ? request_.system_argument : system_.name());
     // A log of alarms was written with the setting before the change.
@@ -281,10 +280,10 @@ class Screen {
           one.name.starts_with("pause_") || one.name == "machines" || one.name == ran.hang();
       if (is_assumption && (advice.record || (is_rougher && one.name == "machines"))) continue;
       if (one.asked != one.usual || (is_dial && has_log) || is_set(request_, one.name))
-        out += fmt::format(" --{} {}={}", one.is_setting || is_dial ? "now" : "set", one.name,
+        out += std::format(" --{} {}={}", one.is_setting || is_dial ? "now" : "set", one.name,
                            one.asked);
     }
-    if (is_rougher) out += fmt::format(" --set machines={}", name_of(*finding_.lost));
+    if (is_rougher) out += std::format(" --set machines={}", name_of(*finding_.lost));
     return out + request_.target_arguments;
   }
 
@@ -341,7 +340,7 @@ std::vector<std::string> write_screen(const CheckRequest& request,
     for (std::size_t rows = std::min(kMostRows, findings.size()); rows >= kFewestRows; --rows) {
       few.rows.resize(rows);
       if (rows < findings.size())
-        few.note = fmt::format(
+        few.note = std::format(
             "These are the weakest of {} blocks. Broken: {}. Cannot tell: {}.", findings.size(),
             std::ranges::count(findings, Promise::broken, &Finding::promise),
             std::ranges::count(findings, Promise::cannot_tell, &Finding::promise));

@@ -2,11 +2,11 @@
 
 #include "check/sources.hpp"
 
-#include <fmt/format.h>
 #include <fnmatch.h>
 
 #include <algorithm>
 #include <filesystem>
+#include <format>
 #include <iterator>
 #include <set>
 
@@ -209,7 +209,7 @@ void doubt_switches(const std::vector<OffSwitch>& switches, WalkedFiles& walked)
     for (const OffSwitch& off : switches) {
       const std::vector<config::Text::Match> keys = text.value().find(off.path);
       if (keys.empty() || config::is_false(text.value(), keys.back().word)) continue;
-      const std::string message = fmt::format(
+      const std::string message = std::format(
           "{}:{}: this switches settings off, but {}:{} may switch them on; expected the merged "
           "values, or --exclude for one of the files",
           off.file, off.line, file.name, text.value().words()[keys.back().word].line);

@@ -2,11 +2,10 @@
 
 #include "check/words.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <format>
 
 #include "base/months.hpp"
 #include "base/rates.hpp"
@@ -29,7 +28,7 @@ std::string time_clause(const Advice& advice, const scenario::Target& target,
   if (!seconds) return "no simulated crash is detected";
   const std::string when = time_text(advice, seconds);
   if (target.measure == "detection_time_mean_s")
-    return fmt::format("a crash is detected after {} on average", when);
+    return std::format("a crash is detected after {} on average", when);
   const results::Consequence& done = results::consequence_of(advice.protocol, target.state);
   if (done.result == nullptr && target.measure == "detection_time_max_s")
     return "a crash is detected within " + when;
@@ -41,12 +40,12 @@ std::string counted_clause(const Record& record, const conclusion::Count& count,
   const bool is_log = record.kind() == trace::Kind::alarms;
   const std::int64_t least = std::llround(count.least), most = std::llround(count.most);
   const bool is_range = least != most && is_log && !count.may_be_more;
-  const std::string from = is_range ? (least == 0 ? "at most " : fmt::format("{} to ", least))
+  const std::string from = is_range ? (least == 0 ? "at most " : std::format("{} to ", least))
                            : count.may_be_more && least == most && most > 0 ? "at least "
                                                                             : "";
   // A pause counts with its chance to make a false alarm.
   const bool is_whole = is_log || count_text(count.most) == "none" || count_text(count.most) == "1";
-  return fmt::format("the {} {}{} in {}; the limit for that time is {}{}",
+  return std::format("the {} {}{} in {}; the limit for that time is {}{}",
                      is_log ? (has_run ? "log has" : "log would have") : "record would make", from,
                      counts_leaders(record) ? so_many(most, "change") + " of the leader"
                      : is_whole             ? false_alarms_text(most)
@@ -58,12 +57,12 @@ std::string counted_clause(const Record& record, const conclusion::Count& count,
 std::string margin_clause(const Finding& finding) {
   const RateWords rates(*finding.now.advice);
   const auto k = static_cast<std::size_t>(*finding.lost);
-  const std::string limit = fmt::format("the limit of {} {} {}", rates.limit(), rates.unit(),
+  const std::string limit = std::format("the limit of {} {} {}", rates.limit(), rates.unit(),
                                         finding.promise == Promise::broken ? "is" : "may be");
   const std::string now = rates.number(finding.now.figures().on_machines->at(k));
-  return fmt::format(
+  return std::format(
       "{} missed on {} machines, where the old setting kept it{}", limit, name_of(*finding.lost),
-      finding.promise == Promise::broken ? fmt::format(": {} rise to about {}", rates.alarms(), now)
+      finding.promise == Promise::broken ? std::format(": {} rise to about {}", rates.alarms(), now)
                                          : "");
 }
 
@@ -88,7 +87,7 @@ std::string why_unsure(const Finding& finding) {
   if (record.extent().may_allow_more(target)) return "However, the number of nodes is not known.";
   if (count.may_be_more) return "The evidence cannot show how many more so short a wait makes.";
   if (count.most <= 1 && allowed < 1)
-    return fmt::format("It takes {} to tell.",
+    return std::format("It takes {} to tell.",
                        long_time(record.extent().seconds / std::max(allowed, 1e-12)));
   return count.least < count.most && record.kind() == trace::Kind::alarms
              ? "The log does not show how many of them were false."
@@ -103,11 +102,11 @@ std::string setting_text(const CheckRequest& request, const Finding& finding,
   for (const std::string& name : names) {
     const std::string is = asked_value(setup, name).brief;
     const std::string was = finding.before ? asked_value(*finding.before->setup, name).brief : is;
-    parts.push_back(fmt::format("{} {}{}{}", name, is, is_set(request, name) ? " (--set)" : "",
+    parts.push_back(std::format("{} {}{}{}", name, is, is_set(request, name) ? " (--set)" : "",
                                 was == is || was.empty() ? "" : " (before: " + was + ")"));
     const config::Given* const given = setup.block.find(name);
     if (setup.is_connection && given != nullptr)
-      parts.back() += fmt::format(" ({}:{})", given->file, given->line);
+      parts.back() += std::format(" ({}:{})", given->file, given->line);
   }
   if (setup.is_connection) {
     const bool is_cited = std::ranges::any_of(setup.block.settings, [&](const config::Given& one) {
@@ -119,47 +118,47 @@ std::string setting_text(const CheckRequest& request, const Finding& finding,
   // The line is cited only if it has one of the settings that are named.
   const config::Given at = line_of(finding);
   return joined(parts, " and ") + (setup.block.name.empty() ? "" : " in " + setup.block.name) +
-         (std::ranges::contains(names, at.name) ? fmt::format(" ({}:{})", at.file, at.line) : "");
+         (std::ranges::contains(names, at.name) ? std::format(" ({}:{})", at.file, at.line) : "");
 }
 
 std::string reason_of(const CheckRequest& request, const Finding& finding) {
   const systems::System& system = finding.now.setup->system;
   if (!finding.now.advice) {
     const config::Given at = line_of(finding);
-    if (!system.has(at.name)) return fmt::format("{} ({}:{}).", at.value, at.file, at.line);
-    const std::string where = fmt::format("({}:{})", at.file, at.line);
-    if (at.is_off) return fmt::format("{} {} {}.", at.name, where, at.why_unknown);
-    return fmt::format("{0} {1}; to judge a value, add --set {0}=VALUE.", at.name,
+    if (!system.has(at.name)) return std::format("{} ({}:{}).", at.value, at.file, at.line);
+    const std::string where = std::format("({}:{})", at.file, at.line);
+    if (at.is_off) return std::format("{} {} {}.", at.name, where, at.why_unknown);
+    return std::format("{0} {1}; to judge a value, add --set {0}=VALUE.", at.name,
                        at.why_unknown.empty()
-                           ? fmt::format("is {} {}, which is decided elsewhere", at.value, where)
+                           ? std::format("is {} {}, which is decided elsewhere", at.value, where)
                            : where + " " + at.why_unknown);
   }
   const Advice& advice = *finding.now.advice;
   const std::vector<std::string> names = named_settings(finding);
   const std::string setting = setting_text(request, finding, names);
   if (finding.now.each.empty())
-    return fmt::format("there is no target for {}. Give --survives, --within or --at-most.",
+    return std::format("there is no target for {}. Give --survives, --within or --at-most.",
                        setting);
   if (finding.key != nullptr)
     return unread_text(*finding.key) + (finding.is_excused ? ""
                                                            : " To judge without it, add --accept " +
                                                                  for_shell(finding.key->key));
   if (finding.reason == Reason::unshipped)
-    return fmt::format("{} is {}. Assumed rates are no proof for such a value.",
+    return std::format("{} is {}. Assumed rates are no proof for such a value.",
                        setting_text(request, finding, {system.dial().name}), beyond_text(system));
   if (finding.reason == Reason::own_silence)
-    return fmt::format(
+    return std::format(
         "with {}, {} ({}) makes a false alarm. A log of pauses cannot show how often that happens.",
         setting, advice.given_up_silence->what,
         round_time(advice.given_up_silence->length.seconds()));
   if (finding.reason == Reason::margin)
-    return fmt::format("with {}, {}.", setting, margin_clause(finding));
+    return std::format("with {}, {}.", setting, margin_clause(finding));
   if (finding.promise == Promise::held && !finding.is_excused)
-    return fmt::format("{} {} your target{}.", setting, names.size() == 1 ? "meets" : "meet",
+    return std::format("{} {} your target{}.", setting, names.size() == 1 ? "meets" : "meet",
                        finding.now.each.size() == 1 ? "" : "s");
   const bool is_unsure = finding.promise == Promise::cannot_tell ||
                          finding.now.each[finding.target] != Verdict::missed;
-  return fmt::format("with {}, {}.{}", setting, clause_of(advice, finding.target),
+  return std::format("with {}, {}.{}", setting, clause_of(advice, finding.target),
                      is_unsure ? " " + why_unsure(finding) : "");
 }
 
@@ -175,7 +174,7 @@ std::string share_of_crashes(const scenario::Target& target) {
 std::string some_of(std::vector<std::string> names) {
   constexpr std::size_t kMostNamed = 4;
   if (names.size() > kMostNamed) {
-    names[kMostNamed - 1] = fmt::format("{} more", names.size() + 1 - kMostNamed);
+    names[kMostNamed - 1] = std::format("{} more", names.size() + 1 - kMostNamed);
     names.resize(kMostNamed);
   }
   return joined(names, " and ");
@@ -302,18 +301,18 @@ std::string clause_of(const Advice& advice, std::size_t target) {
   if (target >= advice.targets.size()) {
     const systems::Silence& silence = advice.survives[target - advice.targets.size()];
     const std::string length = survives_text(silence.length.seconds());
-    return fmt::format(
+    return std::format(
         "a healthy {} survives {} of {}; the target is {}", one.system->watched(),
         silence.is_cut                                      ? "a network cut"
         : found.mean && found.mean == one.survives_outage_s ? "an outage of its store"
                                                             : "a pause",
         survives_text(found.mean),
-        silence.name.empty() ? length : fmt::format("{} ({})", silence.what, length));
+        silence.name.empty() ? length : std::format("{} ({})", silence.what, length));
   }
   const scenario::Target& asked = advice.targets[target];
   const std::string state = asked.state.empty() ? "" : " (" + asked.state + ")";
   if (!asked.is_rate())
-    return fmt::format("{}{}; the limit is {}", time_clause(advice, asked, found.mean), state,
+    return std::format("{}{}; the limit is {}", time_clause(advice, asked, found.mean), state,
                        limit_text(asked));
   if (advice.record)
     return counted_clause(*advice.record, *one.count, asked,
@@ -321,15 +320,15 @@ std::string clause_of(const Advice& advice, std::size_t target) {
   const RateWords rates(advice);
   const auto machines = one.machines();
   const double monthly = found.mean.value_or(0) * monthly_per(asked, advice.nodes);
-  return fmt::format(
+  return std::format(
       "{}{} {} come to {}; the limit is {}", rates.alarms(), state,
-      machines ? fmt::format("on {} machines", name_of(*machines)) : "from the assumed pauses",
+      machines ? std::format("on {} machines", name_of(*machines)) : "from the assumed pauses",
       assumed_phrase(advice, one, monthly), rates.limit());
 }
 
 std::string verdict_sentence(Promise promise, bool is_excused, const std::string& reason) {
   constexpr std::array kWords{"Held: ", "Cannot tell: ", "Broken: "};
-  return fmt::format("{}{}{}", kWords.at(static_cast<std::size_t>(promise)),
+  return std::format("{}{}{}", kWords.at(static_cast<std::size_t>(promise)),
                      is_excused ? "no worse than before. But " : "", reason);
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/shell.hpp"
 #include "base/text.hpp"
+#include "base/words.hpp"
 #include "cli/core/activity.hpp"
 #include "cli/core/help.hpp"
 #include "cli/core/pictures.hpp"
@@ -20,6 +21,7 @@ namespace {
 std::string known_word(const std::string& word, const char* option, const std::string& words) {
   const std::vector<std::string> known = split_words(words);
   if (std::find(known.begin(), known.end(), word) != known.end()) return word;
+  if (std::ranges::contains(known, lower_case(word))) return lower_case(word);
   std::string all;
   for (std::size_t i = 0; i < known.size(); ++i)
     all += (i == 0 ? "" : i + 1 < known.size() ? ", " : " or ") + known[i];

@@ -83,7 +83,7 @@ std::string remark_on_estimates(const results::TableLots& table, bool shows_rows
   if (wide > 0 && shows_rows)  // A conclusion gives the interval of its choice instead.
     out += "The estimate reached its limit of work: in " + report::plural(wide, "row") +
            ", the rate of false alarms is not known within a factor of 2. ";
-  return out.empty() ? out : out + "The column \"estimated\" marks these rows.";
+  return out.empty() ? out : out + "The column \"estimated\" marks each such row.";
 }
 
 }  // namespace flatline::cli

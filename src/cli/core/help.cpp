@@ -36,13 +36,24 @@ constexpr std::array kExitCodes{
 
 constexpr const char* kHelpFormats = "text|man|markdown";
 
-constexpr const char* kFirstSteps =
-    "  flatline init   describe your cluster in scenario.json\n"
-    "  flatline sweep scenario.json   compare intervals, timeouts and thresholds\n";
-constexpr const char* kFirstStepsToTune =
-    "  flatline list systems   or find your product\n"
-    "  flatline tune kubernetes --within 60s --at-most 1/month   find a setting for your targets\n"
-    "  flatline tune ping.txt --within 10s --at-most 1/month   the same for your own network\n";
+// The first help tells one story. A step is left out if the program lacks its command.
+struct FirstStep {
+  const char *command, *heading, *examples;
+};
+constexpr std::array kFirstSteps{
+    FirstStep{"sweep", "Describe your cluster in scenario.json, and sweep it:",
+              "flatline init\nflatline sweep scenario.json --within 10s --at-most 1/month\n"},
+    FirstStep{"tune", "For a known product, or from a log, you need no scenario:",
+              "flatline tune kubernetes --within 60s --at-most 1/month\n"
+              "flatline tune ping.txt --within 10s --at-most 1/month\n"},
+    FirstStep{"check", "In CI, hold a configuration against your limits:",
+              "flatline check sentinel.conf --within 40s\n"}};
+constexpr std::array kNextCommands{"timeline", "explain", "list"};
+
+constexpr const char* kPurpose =
+    "flatline simulates a cluster, and finds the heartbeat interval and the timeout that meet your "
+    "limits on detection time and false alarms.\n\n"
+    "Usage: flatline COMMAND [arguments]\n\n";
 
 // Where help_of wants what --help would print.
 std::optional<CommandHelp>* wanted_help = nullptr;
@@ -118,15 +129,28 @@ std::vector<HelpExample> examples_in(const std::string& examples) {
   return out;
 }
 
+std::string first_help(std::size_t width) {
+  constexpr std::size_t kIndent = 13;
+  std::string out = layout::lines(kPurpose, width);
+  for (const FirstStep& step : kFirstSteps) {
+    if (find_command(step.command) != nullptr)
+      out += layout::paragraph(step.heading, width) + examples_text(step.examples, width) + "\n";
+  }
+  out += layout::entry("  --within", "how soon 99 % of crashes must be detected", kIndent, width) +
+         layout::entry("  --at-most", "how many false alarms each node may have", kIndent, width) +
+         "\nOther useful commands:\n";
+  for (const char* name : kNextCommands) {
+    if (const Command* const command = find_command(name))
+      out += layout::entry(std::string("  ") + name, command->summary, kIndent, width);
+  }
+  return out + layout::lines(
+                   "\nThe options of a command: flatline COMMAND --help\n"
+                   "All commands and exit codes: flatline help\n",
+                   width);
+}
+
 std::string overview(std::size_t width) {
-  std::string out = "Start here:\n" + examples_text(kFirstSteps, width);
-  if (find_command("tune") != nullptr) out += examples_text(kFirstStepsToTune, width);
-  out += "\n";
-  out += layout::lines(
-      "flatline recommends heartbeat settings: it simulates a cluster, runs failure detectors "
-      "against it, and weighs detection time against false alarms.\n\n"
-      "Usage: flatline COMMAND [arguments]\n\n",
-      width);
+  std::string out = layout::lines(kPurpose, width);
   std::size_t longest = 0;
   for (const Command* command : all_commands())
     longest = std::max(longest, std::string(command->name).size());
@@ -229,7 +253,7 @@ std::span<const ExitCode> exit_codes() {
 }
 
 const Command commands::help{
-    "help", "show this help, or the help of a command", "help [COMMAND] [options]",
+    "help", "list all commands and exit codes, or show the help of one", "help [COMMAND] [options]",
     "  flatline help tune\n  flatline help tune --all\n  flatline help --format man | man -l -\n",
     help_command};
 

@@ -48,7 +48,9 @@ CommandHelp help_of(const Command& command, const std::string& topic = {});
 void give_help(const Command& command, const boost::program_options::options_description& options,
                bool in_full);
 
-/// The help of the program as a whole.
+/// What `flatline --help` prints: the main commands, within 40 lines.
+std::string first_help(std::size_t width);
+/// What `flatline help` prints: all commands and exit codes.
 std::string overview(std::size_t width);
 
 struct ExitCode {

@@ -10,6 +10,7 @@
 
 #include "base/shell_path.hpp"
 #include "base/text.hpp"
+#include "base/words.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
 #include "init/starter.hpp"
@@ -68,7 +69,7 @@ init::Started started_by(const po::variables_map& values) {
   if (values.contains("transport"))
     starter.tcp = word_of(values, "transport", kTransports) == "tcp";
   const bool pings = values.contains("ping");
-  const std::string watch = option_or(values, "watch", pings ? "pull" : "push");
+  const std::string watch = lower_case(option_or(values, "watch", pings ? "pull" : "push"));
   if (pings && watch != "pull")
     fail(kUsage, "--ping means --watch pull, but --watch " + watch +
                      " is given too; expected one of them. To compare protocols, list them all in "

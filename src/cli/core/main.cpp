@@ -82,8 +82,12 @@ int dispatch(const Arguments& arguments) {
     ~Ending() { end_activity(); }
   } const ending;
   if (arguments.empty()) {
-    std::cerr << overview(terminal_width(Stream::err));
+    std::cerr << first_help(terminal_width(Stream::err));
     return kUsage;
+  }
+  if (arguments == Arguments{"--help"} || arguments == Arguments{"-h"}) {
+    std::cout << first_help(terminal_width());
+    return kOk;
   }
   note_names(arguments);
   observe_encoding(warn_of_encoding);

@@ -20,6 +20,12 @@ std::string joined(const std::vector<std::string>& words, std::string_view last)
   return out;
 }
 
+std::string joined_by(const std::vector<std::string>& words, std::string_view between) {
+  std::string out;
+  for (std::size_t i = 0; i < words.size(); ++i) out.append(i == 0 ? "" : between).append(words[i]);
+  return out;
+}
+
 std::ptrdiff_t word_count(const std::string& text) {
   std::istringstream in(text);
   return std::distance(std::istream_iterator<std::string>(in), {});

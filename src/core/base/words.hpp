@@ -20,6 +20,8 @@ std::string lower_case(std::string_view text);
 
 /// "a, b and c" if `last` is " and ".
 std::string joined(const std::vector<std::string>& words, std::string_view last);
+/// The words with `between` between them.
+std::string joined_by(const std::vector<std::string>& words, std::string_view between);
 
 /// How many words `text` has between white space.
 std::ptrdiff_t word_count(const std::string& text);

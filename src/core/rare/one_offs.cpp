@@ -417,9 +417,8 @@ double late_returns_per_second(const Scenario& scenario, double wait_s) {
   const Duration wait = time_of(std::isfinite(wait_s) ? wait_s : 0);
   double of_set_times = 0, at_random = 0;
   for (const world::ScheduledCrash& crash : faults.scheduled_crashes) {
-    if (crash
-            .recover_after<wait&& * crash.recover_after + crash.slow_start + scenario.push.interval>
-                wait)
+    if (crash.recover_after < wait &&
+        *crash.recover_after + crash.slow_start + scenario.push.interval > wait)
       of_set_times = std::max(of_set_times, 1 / crash.repeat.every.seconds());
   }
   for (const world::RandomCrashes& crash : faults.random_crashes) {

@@ -49,7 +49,7 @@ double RateEstimator::Sums::variance_of_mean() const {
   return std::max(0.0, squares - monthly * monthly / runs) / (runs * (runs - 1));
 }
 
-double RateEstimator::sum_of_means(double Sums::*value) const {
+double RateEstimator::sum_of_means(double Sums::* value) const {
   double sum = 0;
   for (const Sums& sums : classes_) sum += sums.runs > 0 ? sums.*value / sums.runs : 0;
   return sum;

@@ -57,7 +57,7 @@ class RateEstimator {
 
     [[nodiscard]] double variance_of_mean() const;
   };
-  [[nodiscard]] double sum_of_means(double Sums::*value) const;
+  [[nodiscard]] double sum_of_means(double Sums::* value) const;
 
   std::vector<Sums> classes_;
 };

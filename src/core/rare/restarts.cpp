@@ -217,7 +217,7 @@ class RestartCount {
     // The rest of the interval is that of the episodes, which this count cannot narrow.
     const double width = *hi - mean.value_or(0);
     if (total.stray <= std::max(kLowest * task_.down_to, width / 2)) return false;
-    const bool is_open = goal.limit > 0 && lo.value_or(0)<goal.limit&& * hi> goal.limit;
+    const bool is_open = goal.limit > 0 && lo.value_or(0) < goal.limit && *hi > goal.limit;
     if (goal.precision >= Precision::side && goal.limit > 0) return is_open;
     if (work_ < budget::kFineRestartsNs && goal.precision == Precision::tight)
       return total.stray > kFineWidth * mean.value_or(0);

@@ -78,7 +78,10 @@ Result<Holds> inspect(const std::string& path, const std::string& plan_sha256) {
   fs::directory_iterator entries(path, error);
   for (; !error && entries != fs::directory_iterator(); entries.increment(error)) {
     // A run that was killed in its very first moment leaves working files and nothing else.
-    if (!entries->path().filename().string().starts_with(kWorking)) empty = false;
+    // A file manager leaves its own in any folder that it has shown.
+    const std::string name = entries->path().filename().string();
+    const bool is_litter = name == ".DS_Store" || name == "Thumbs.db" || name == "desktop.ini";
+    if (!name.starts_with(kWorking) && !is_litter) empty = false;
   }
   if (error) return system_problem(path, "cannot look at the results folder", error.value());
   if (empty) return Holds::nothing;

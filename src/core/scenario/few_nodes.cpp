@@ -128,7 +128,7 @@ bool evicts_one_by_one(const Scenario& scenario, const protocol::ControllerSetti
 }
 
 template <typename Settings>
-void keep_watched(Scenario& scenario, Settings team, NodeList Settings::*monitors,
+void keep_watched(Scenario& scenario, Settings team, NodeList Settings::* monitors,
                   std::size_t most) {
   if (team.watched.size() < 2 * most || scenario.push.from != team.members ||
       world::has_shared_queue(scenario.world) ||

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <sstream>
 
 #include "base/text.hpp"
@@ -121,6 +122,62 @@ bool is_protocol(std::string_view shape) {
                      [&](const Key& key) { return key.shape == shape; });
 }
 
+enum class Wait : std::uint8_t { none, time, threshold, count };
+
+// The kind of wait that people mean by a key.
+Wait wait_named(const std::string& key) {
+  if (is_among("misses retries fall max_missed failures failure_threshold", key))
+    return Wait::count;
+  if (is_among("threshold phi phi_threshold phi_convict_threshold", key)) return Wait::threshold;
+  const bool is_time = lower_case(key).contains("timeout") ||
+                       is_among("deadline ttl grace grace_period fail_after dead_after wait", key);
+  return is_time ? Wait::time : Wait::none;
+}
+
+// A detector with the user's value. A bare number from 100 on is taken for milliseconds.
+std::string detector_for(Wait kind, const Node& value) {
+  const auto number = parse_number(value.text);
+  if (kind == Wait::threshold)
+    return R"({"phi_exponential": {"threshold": )" + (number ? value.text : "8") + "}}";
+  if (kind == Wait::count)
+    return R"({"missed_beats": {"misses": )" + (number ? value.text : "3") + "}}";
+  const std::string time = number ? value.text + (number.value() < 100 ? "s" : "ms")
+                                  : format_duration(time_or(&value, seconds(3)));
+  return R"({"fixed_timeout": {"timeout": )" + in_quotes(time) + "}}";
+}
+
+// Says where a wait belongs that stands in a protocol: in the protocol's own key, or in a detector.
+std::string home_of_wait(std::string_view protocol, const Node& object, const Member& wait) {
+  const Wait kind = wait_named(wait.name);
+  const Key* own = kind == Wait::time ? tuned_key(protocol, Tunes::answer_wait) : nullptr;
+  if (own == nullptr) own = tuned_key(protocol, Tunes::wait);
+  const Node* const style = object.find("style");
+  if (own == nullptr || (style != nullptr && style->text == "cassandra"))
+    return R"(it in "detectors", beside "watch": "detectors": [)" + detector_for(kind, wait.value) +
+           "]";
+  return in_quotes(own->name) + " in " + in_quotes(protocol) + ", which takes " +
+         value_kind(own->takes).expected;
+}
+
+// The same for a wait, an interval or a detector that stands in "watch", or in its protocol.
+std::string home_in_watch(std::string_view shape, const Node& object, const Member& member) {
+  const bool is_wait = wait_named(member.name) != Wait::none;
+  if (shape == "detector" && is_wait)
+    return "it inside a detector: " + detector_for(wait_named(member.name), member.value);
+  if (shape != "watch" && !is_protocol(shape)) return {};
+  if (is_among("detector detectors", member.name))
+    return R"("detectors" beside "watch": )" + example_of("detector");
+  if (shape != "watch") {
+    const Key* const interval = tuned_key(shape, Tunes::interval);
+    if (member.name == "interval" && interval != nullptr) return in_quotes(interval->name);
+    return is_wait ? home_of_wait(shape, object, member) : "";
+  }
+  for (const Member& other : object.members) {
+    if (is_wait && is_protocol(other.name)) return home_of_wait(other.name, other.value, member);
+  }
+  return {};
+}
+
 // Says where a key belongs that was wrongly put at the top level of the file.
 std::string home_of(std::string_view key) {
   if (find_key("fault", key) != nullptr)
@@ -198,7 +255,12 @@ std::string instead_of_key(std::string_view shape, const Node& object, const Mem
   for (const Guess& guess : kGuesses) {
     if (guess.word == word && find_key(shape, guess.key) != nullptr) return in_quotes(guess.key);
   }
-  if (shape != "scenario") return {};
+  // A slip of one letter is better told by the key that it misses.
+  const auto is_near = [&](const Key& key) {
+    return edit_distance(lower_case(word), std::string(key.name)) <= 1;
+  };
+  if (shape != "scenario")
+    return std::ranges::any_of(keys_of(shape), is_near) ? "" : home_in_watch(shape, object, member);
   const std::string home = home_of(word);
   return home.empty() ? home_of(key_meant_by(word)) : home;
 }

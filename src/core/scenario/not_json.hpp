@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -27,6 +28,15 @@ inline bool ends_text_with_curly_quote(std::string_view line) {
   const std::size_t next = line.find_first_not_of(" \t\r", curly + kClosing.size());
   return next == std::string_view::npos || kAfterText.find(line[next]) != std::string_view::npos;
 }
+
+/// What stands in a file, and what to write instead.
+struct Slip {
+  std::string found, fix;
+};
+
+/// The habit of another language that has stopped the parser at the byte `at`: a comment with "#",
+/// single quotes, a decimal comma, or a key or a value without quotes.
+std::optional<Slip> slip_at(std::string_view text, std::size_t at);
 
 /// The line of the byte at `at`, from 1.
 inline int line_of_byte(std::string_view text, std::size_t at) {

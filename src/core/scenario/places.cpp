@@ -8,6 +8,7 @@
 #include "scenario/cluster_size.hpp"
 #include "scenario/key_suggestions.hpp"
 #include "scenario/reader.hpp"
+#include "scenario/short_forms.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -443,7 +444,7 @@ class PlaceFinder {
 }  // namespace
 
 Result<std::vector<std::string>> Document::places(std::string_view name) const {
-  return PlaceFinder(*root_, name).find();
+  return PlaceFinder(*root_, with_stall(name)).find();
 }
 
 std::vector<std::string> Document::names() const {

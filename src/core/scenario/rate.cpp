@@ -83,8 +83,13 @@ std::optional<double> count_of(Words words) {
 }
 
 Result<double> days_of(const Words& words) {
-  static const Words kPeriods{"hour", "day", "week", "month", "year"};
+  static const Words kPeriods{"hour", "day", "week", "month", "quarter", "year"};
   const std::string text = joined_words(words);
+  constexpr double kQuarter = 90;  // three months of 30 days
+  if (text.ends_with("quarter") || text.ends_with("quarters")) {
+    const auto count = words.size() == 1 ? 1.0 : count_of({words.begin(), words.end() - 1});
+    if (count > 0.0 && words.back().starts_with('q')) return *count * kQuarter;
+  }
   if (const auto unit = unit_named(text)) return unit->seconds() / 86400;
   const auto time = parse_duration(text);
   if (time.ok() && time.value().ns > 0) return time.value().seconds() / 86400;

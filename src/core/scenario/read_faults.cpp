@@ -123,7 +123,10 @@ class FaultReader {
     const std::string named = fields.only_one(
         kTimes, "the fault has both", "the fault has no time",
         "\"at\" for a set time, or \"mean_time_between\" or \"time_between\" for random ones");
-    if (named.empty()) return out;
+    if (named.empty()) {
+      if (length != Length::none) read_length(fields, false, out);  // It may be missing too.
+      return out;
+    }
     const bool is_set = named == "at";
     const auto refuse = [&](std::string_view key, const char* expected) {
       if (!fields.has(key)) return;

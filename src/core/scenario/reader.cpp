@@ -67,7 +67,12 @@ bool is_percentage(const Node& node) {
 std::optional<double> number_at(Context& context, const Spot& spot) {
   const Node& node = *spot.node;
   if (!node.is_number() && !is_percentage(node)) {
-    context.refuse(spot, describe(node) + " is not a number", "a number without quotes, or \"1%\"");
+    std::string with_point = node.text;
+    std::ranges::replace(with_point, ',', '.');
+    context.refuse(spot, describe(node) + " is not a number",
+                   node.text.starts_with("0,") && parse_number(with_point)
+                       ? with_point + ", without quotes"
+                       : "a number without quotes, or \"1%\"");
     return std::nullopt;
   }
   const auto parsed = parse_share(node.text);
@@ -192,7 +197,8 @@ std::string Fields::only_one(int choice, const char* both, const char* none, std
 }
 
 void Fields::missing(std::string_view name, std::string expected) {
-  if (std::ranges::contains(meant_, in_quotes(name))) return;  // It is there, under a wrong name.
+  const auto is_it = [&](const std::string& meant) { return meant.starts_with(in_quotes(name)); };
+  if (std::ranges::any_of(meant_, is_it)) return;  // It is there, under a wrong name.
   context_.refuse(spot_, "missing key " + in_quotes(name), std::move(expected));
   meant_.push_back(in_quotes(name));  // A key that is read twice is reported once.
 }

@@ -105,11 +105,21 @@ std::string fixed_heartbeats(const Scenario& scenario) {
          "timeout. The leader also sends every 50 to 100 ms (CommitTimeout), which is fixed here.";
 }
 
+// Users who wrote a fault "pause" take an axis of that name for its length.
+std::string axis_of_guard(const Scenario& scenario) {
+  if (scenario.world.faults.random_stalls.empty() ||
+      !std::ranges::contains(scenario.sweep.axes, "pause", &Axis::name))
+    return "";
+  return "The axis pause is a setting of the detectors' guard. The length of a pause is "
+         "pause_length.";
+}
+
 }  // namespace
 
 std::vector<std::string> remarks_on_keys(const Scenario& scenario) {
   std::vector<std::string> all{unread_clock_step(scenario), unused_redial(scenario),
-                               unused_questions(scenario), fixed_heartbeats(scenario)};
+                               unused_questions(scenario), fixed_heartbeats(scenario),
+                               axis_of_guard(scenario)};
   if (has_cut_tail(scenario.world))
     all.emplace_back("A distribution has so heavy a tail that it is cut off at 36 years.");
   if (scenario.evidence && !scenario.evidence->doubt.empty())

@@ -119,7 +119,7 @@ class TreeBuilder {
     constexpr int kNumberOutOfRange = 406;
     const std::string what = error.what();
     const auto says = [&](std::string_view words) { return what.find(words) != std::string::npos; };
-    if (complete_) {
+    if (complete_ && !last_token.ends_with('#')) {
       add(line_of_last(), "there is text after the end of the document", "nothing after it");
     } else if (error.id == kNumberOutOfRange) {
       add(line_of_last(), "the number " + last_token + " is too large", "a finite number");
@@ -269,17 +269,22 @@ class TreeBuilder {
     }
     const char previous = before > cursor_.begin ? before[-1] : '\0';
     const int line = line_of_last();
+    const bool follows_value =
+        (is_number && is_digit(previous)) || std::string_view("\"}]").contains(previous);
+    const std::optional<Slip> slip =
+        slip_at({cursor_.begin, cursor_.end}, static_cast<std::size_t>(first - cursor_.begin));
     if (const std::string name = name_of_character(word); !name.empty()) {
       add(line, "unexpected " + name,
           "plain blanks and straight quotes (\"), which a word processor may have replaced");
     } else if (is_not_a_number(word)) {
       add(line, word + " is not allowed", "a finite number");
+    } else if (slip && (word == "#" || word == "'" || !follows_value)) {
+      add(line, slip->found, slip->fix);
     } else if (parse_duration(word)) {
-      add(line, word + " stands without quotes", "\"" + word + "\"");
+      add(line, word + " stands without quotes", in_quotes(word));
     } else if ((word == "}" || word == "]") && previous == ',') {
       add(line, "there is a comma before \"" + word + "\"", "no comma after the last entry");
-    } else if (word == "\"" || (is_number && is_digit(previous)) ||
-               (previous != '\0' && std::string("\"}]").find(previous) != std::string::npos)) {
+    } else if (word == "\"" || follows_value) {
       add(line, "unexpected " + in_quotes(word), "a comma, colon or bracket before it");
     } else {
       add(line, "unexpected " + in_quotes(word),

@@ -105,6 +105,8 @@ Node object_schema(const Object& object) {
       schema = any_of(
           {std::move(schema), json(R"({"type": "integer", "minimum": 1, "maximum": 1000000})")});
     if (key.shape == "jitter") schema = any_of({std::move(schema), reference("number")});
+    if (name == "fault" && key.name == "stall") 
+      add(node, "patternProperties", one("^pause$", schema));
     add(properties, key.name, std::move(schema));
   }
   if (name == "detector") {
@@ -117,7 +119,10 @@ Node object_schema(const Object& object) {
   }
   close_object(node, std::move(properties), object.keys);
   Node choices = list_node();
-  for (const auto& names : choices_of(name)) add(choices, "", one_of(names));
+  for (std::vector<std::string>& names : choices_of(name)) {
+    if (name == "fault") names.emplace_back("pause");
+    add(choices, "", one_of(names));
+  }
   if (!choices.members.empty()) add(node, "allOf", std::move(choices));
   return node;
 }

@@ -121,7 +121,8 @@ inline constexpr auto kStall = shape<ByHand>(
     {"stall", "A stall: `stall`",
      "Nodes pause: they neither send nor receive, then continue. Messages that arrive in the "
      "meantime wait; `on_monitor_wake` of the protocol decides whether they are read before the timers "
-     "run. With `places` a whole host stalls, with all its processes at once and for equally long.",
+     "run. With `places` a whole host stalls, with all its processes at once and for equally long. "
+     "You may write `pause` for `stall`.",
      R"("stall": {"nodes": "worker", "mean_time_between": "1h", "length": "200ms"})"},
     kStruckRows, kTimingRows, kLength, kOnWake);
 

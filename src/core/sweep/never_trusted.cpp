@@ -19,7 +19,7 @@ namespace {
 constexpr double kHardlyEver = 0.01;
 
 template <typename Batch>
-double total_over_batches(const std::vector<Batch>& batches, qos::Wide Batch::*member) {
+double total_over_batches(const std::vector<Batch>& batches, qos::Wide Batch::* member) {
   qos::Wide sum = 0;
   for (const Batch& batch : batches) sum += batch.*member;
   return static_cast<double>(sum);
@@ -69,7 +69,7 @@ World calm_trial(World world) {
 // has no verdict, and counts as one that suspects it.
 bool is_never_trusted(const qos::Tally& tally, std::span<const sim::JudgedRow> own, State state,
                       std::size_t monitors) {
-  const auto share = [&](const sim::JudgedRow& row, qos::Wide qos::RowBatch::*member) {
+  const auto share = [&](const sim::JudgedRow& row, qos::Wide qos::RowBatch::* member) {
     const auto& common = row.tallied < tally.pair_rows ? tally.common : tally.of_nodes;
     return total_over_batches(tally.rows[row.tallied].batches, member) /
            std::max(1.0, total_over_batches(common, &qos::CommonBatch::both_up_ns));

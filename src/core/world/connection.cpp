@@ -79,8 +79,8 @@ std::size_t Connection::send_calmly(std::span<const SimInstant> sent, std::uint6
                                     SimInstant* arrivals) {
   End &sender = ends_[0], &receiver = ends_[1];
   std::size_t i = 0;
-  const auto send_drawn = [&](DrawnPackets & out, DrawnPackets & back,
-                              RetransmissionTimer & timeout) __attribute__((always_inline)) {
+  const auto send_drawn = [&](DrawnPackets& out, DrawnPackets& back,
+                              RetransmissionTimer& timeout) __attribute__((always_inline)) {
     const std::uint64_t first_back = receiver.packets - i;
     for (; i < sent.size(); ++i) {
       const SimInstant now = sent[i], arrival = out.peek(now, number + i);

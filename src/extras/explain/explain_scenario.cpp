@@ -70,7 +70,7 @@ const Rows& targets() {
        "How soon a crash is detected: `mean`, `p50`, `p90`, `p99`, `p99.9` or `max`."},
       {"`\"false_alarms <= 1 per node-month\"`",
        "The number of false alarms per `node` or per `cluster` and `hour`, `day`, `week`, `month` "
-       "(of 30 days), `year` or any duration, such as `3 per node-90d`; also in the words that "
+       "(of 30 days), `quarter`, `year` or any duration, such as `3 per node-90d`; also in the words that "
        "`--at-most` takes."},
       {"`\"detection_time p99 <= 30s of majority\"`",
        "A specific state, instead of the one that a cluster acts on: `suspected`, `dead`, `first` "
@@ -239,6 +239,7 @@ bool add_key(const Manual& manual, const std::string& name, report::Answer& answ
 report::Answer looked_up(const Manual& manual, const std::string& word) {
   report::Answer answer = empty_answer();
   std::string name = word;
+  if (word == "pause") add_object(manual, "stall", answer);  // A guard has such a key too.
   if (!add_object(manual, name, answer) && !add_key(manual, as_key(name), answer)) {
     name = scenario::key_meant_by(word);
     if (!name.empty() && !add_object(manual, name, answer)) add_key(manual, name, answer);

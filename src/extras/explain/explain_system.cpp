@@ -1,8 +1,7 @@
 // `explain system`: what is known of a product, how soon it notices a crash, and which pause it
 // survives.
 
-#include <fmt/format.h>
-
+#include <format>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -40,7 +39,7 @@ Survives survives_of(const systems::System& system) {
 
 std::string survives_said(const systems::System& system, const Survives& survives) {
   if (survives.seconds == 0.0) return "These settings make false alarms even without any pause.";
-  return fmt::format("A healthy {} survives a pause of {} in 99 of 100 cases{}. {}",
+  return std::format("A healthy {} survives a pause of {} in 99 of 100 cases{}. {}",
                      system.watched(), survives_text(survives.seconds),
                      survives.outage_s
                          ? ", and an outage of its store of " + survives_text(survives.outage_s)

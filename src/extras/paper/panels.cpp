@@ -30,8 +30,8 @@ constexpr std::size_t kPointsOfFigure = 2400;
 
 struct PanelMeasure {
   const char* name;
-  Estimate PaperPoint::*value;
-  double Formula::*formula;
+  Estimate PaperPoint::* value;
+  double Formula::* formula;
 };
 constexpr PanelMeasure kMistakeRate{"mistake rate \u03bb_M (1/s)", &PaperPoint::rate,
                                     &Formula::mistake_rate};

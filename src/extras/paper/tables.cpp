@@ -39,7 +39,7 @@ struct PaperColumn {
 };
 
 std::vector<PaperColumn> columns_of(const PaperPoints& all) {
-  const auto by_formula = [](double Formula::*value) {
+  const auto by_formula = [](double Formula::* value) {
     return [value](const PaperPoint& p) { return p.formula ? two_digits(*p.formula.*value) : "-"; };
   };
   return {

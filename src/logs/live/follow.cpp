@@ -40,7 +40,7 @@ struct Follower::State {
   // Whether a new file with content has taken the path. Until then, the writer may still use the
   // renamed file.
   bool has_successor(const struct stat& own) const {
-    struct stat named {};
+    struct stat named{};
     return stat(path.c_str(), &named) == 0 && named.st_size > 0 &&
            (named.st_ino != own.st_ino || named.st_dev != own.st_dev);
   }
@@ -59,7 +59,7 @@ struct Follower::State {
   // Call this at the end of the file. It switches to a new file or rewinds a truncated one, and
   // returns whether it did.
   Result<bool> follow_rotation() {
-    struct stat own {};
+    struct stat own{};
     if (fstat(descriptor, &own) != 0) return errno_problem(path, "cannot read");
     const off_t at = lseek(descriptor, 0, SEEK_CUR);
     if (own.st_size < at) {
@@ -93,7 +93,7 @@ Result<Follower> Follower::open(const std::string& path) {
       path == "-" ? dup(STDIN_FILENO) : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   if (descriptor < 0) return errno_problem(path, "cannot open");
   auto state = std::make_unique<State>(path, descriptor);
-  struct stat own {};
+  struct stat own{};
   state->is_file = path != "-" && fstat(descriptor, &own) == 0 && S_ISREG(own.st_mode);
   return Follower(std::move(state));
 }

@@ -2,9 +2,8 @@
 
 #include "recordings/alarm_setting.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/text.hpp"
 #include "recordings/alarm_log.hpp"
@@ -27,7 +26,7 @@ LoggedDial dial_in(const trace::AlarmLog& log, const systems::System& product) {
   const double added_s = each.seconds() * static_cast<double>(out.nodes.value_or(2) - 2);
   for (std::string& value : out.values) {
     if (const Result<Duration> whole = parse_duration(value); whole.ok())
-      value = fmt::format("{:.0f}ms", 1000 * (whole.value().seconds() - added_s));
+      value = std::format("{:.0f}ms", 1000 * (whole.value().seconds() - added_s));
   }
   return out;
 }
@@ -47,7 +46,7 @@ void doubt_setting(const trace::AlarmLog& log, const systems::System& product,
   if (std::ranges::all_of(dial_in(log, product).values, has_run)) return;
   doubts.insert(
       doubts.begin(),
-      {fmt::format("The lines name {}, but all alarms count as those of {} {}.", timeouts_text(log),
+      {std::format("The lines name {}, but all alarms count as those of {} {}.", timeouts_text(log),
                    dial, ran.front().written(ran.front().dial_value())),
        true, true});
 }

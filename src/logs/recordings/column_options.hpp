@@ -13,7 +13,7 @@ namespace flatline::study {
 
 struct ColumnOption {
   const char* name;  ///< Without the leading dashes.
-  std::string trace::ArrivalOptions::*value;
+  std::string trace::ArrivalOptions::* value;
 };
 
 /// A replay stores its options in this order.

@@ -2,9 +2,8 @@
 
 #include "recordings/crashes.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <functional>
 
 #include "base/failure.hpp"
@@ -82,7 +81,7 @@ Duration longest_absence(const TraceInput& sender, Duration usual_gap) {
   if (sender.crash_after && limit < usual_gap + usual_gap / 2 &&
       (!sender.heard || sender.heard->arrivals.size() >= kFewBeats))
     fail(kUsage,
-         fmt::format("{}: --crash-after {} would take ordinary gaps for crashes, because {} sends "
+         std::format("{}: --crash-after {} would take ordinary gaps for crashes, because {} sends "
                      "every {}; expected at least 1.5 intervals",
                      sender.path, format_duration(limit), name_of(sender), length_text(usual_gap)));
   return limit;
@@ -112,15 +111,15 @@ std::string RecordedCrashes::sentence() const {
   const SilenceEvent& longest = events.front();
   const char* what = are_alarms ? "alarm" : "silence";
   const std::int64_t line = longest.parts.front().line;
-  const std::string place = longest.name() + (line > 0 ? fmt::format(", line {}", line) : "");
+  const std::string place = longest.name() + (line > 0 ? std::format(", line {}", line) : "");
   if (events.size() == 1)
-    return fmt::format("One {} of {} is taken for a crash, and is no false alarm ({}).", what,
+    return std::format("One {} of {} is taken for a crash, and is no false alarm ({}).", what,
                        length_text(longest.length()), place);
   const auto shared = std::ranges::count_if(events, &SilenceEvent::is_shared);
-  return fmt::format("{} {}s of more than {} are taken for crashes{}. The longest took {} ({}).",
+  return std::format("{} {}s of more than {} are taken for crashes{}. The longest took {} ({}).",
                      events.size(), what, length_text(limit),
                      shared > (longest.is_shared() ? 1 : 0)
-                         ? fmt::format(", {} of them shared by the senders", shared)
+                         ? std::format(", {} of them shared by the senders", shared)
                          : "",
                      length_text(longest.length()), place);
 }

@@ -3,12 +3,10 @@
 
 #include "recordings/fit_check.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <format>
 #include <functional>
 #include <numeric>
 
@@ -16,6 +14,7 @@
 #include "base/failure.hpp"
 #include "base/round_numbers.hpp"
 #include "base/text.hpp"
+#include "base/words.hpp"
 #include "product_study/load.hpp"
 #include "qos/measures.hpp"
 #include "random/order.hpp"
@@ -125,7 +124,7 @@ void simulate_curve(const FittedScenario& fitted, ComparedCurve& curve) {
   loading::Overrides overrides;
   const char* parameter = is_phi(curve) ? R"("threshold": 1)" : R"("timeout": "1s")";
   overrides.set = {"/sweep={}",
-                   fmt::format(R"(/detectors=[{{"{}": {{{}}}}}])", curve.detector, parameter)};
+                   std::format(R"(/detectors=[{{"{}": {{{}}}}}])", curve.detector, parameter)};
   overrides.set.insert(overrides.set.end(), curve.settings.begin(), curve.settings.end());
   overrides.axes = {axis_of(curve)};
   sweep::World world =
@@ -175,7 +174,7 @@ std::string axis_of(const ComparedCurve& curve) {
     values.push_back(is_phi(curve) ? format_number(point.value, 6)
                                    : format_duration({std::llround(point.value * 1e9)}));
   }
-  return fmt::format("{}={}", curve.parameter, fmt::join(values, ","));
+  return std::format("{}={}", curve.parameter, joined_by(values, ","));
 }
 
 std::vector<ComparedPoint> differing(const ComparedCurve& curve) {
@@ -252,7 +251,7 @@ FitCheck replayed_curves(const FitRequest& request, const fit::TraceFit& fit) {
   out.why_not = replay_curve(input, out.timeouts);
   if (!out.why_not.empty()) return out;
   out.phi.settings = {
-      fmt::format("window={}", std::clamp<std::int64_t>(most_beats / 10, 2, kWindow)),
+      std::format("window={}", std::clamp<std::int64_t>(most_beats / 10, 2, kWindow)),
       "min_deviation=" + rough_duration(fit.interval / 10)};
   for (const double threshold : {1, 2, 3, 4, 6, 8, 12, 16}) out.phi.points.push_back({threshold});
   replay_curve(input, out.phi);

@@ -1,14 +1,13 @@
 // The comparison of a fitted scenario with a replay, in words, in charts and as JSON.
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/shell.hpp"
 #include "base/shell_path.hpp"
 #include "base/text.hpp"
+#include "base/words.hpp"
 #include "recordings/column_options.hpp"
 #include "recordings/fit_charts.hpp"
 #include "recordings/fit_check.hpp"
@@ -30,12 +29,12 @@ std::string value_text(const ComparedCurve& curve, const ComparedPoint& point) {
 std::string difference_text(const ComparedCurve& curve) {
   const std::vector<ComparedPoint> points = widely_differing(curve);
   const bool fewer = has_fewer(points.front());
-  std::string out = fmt::format("{} false alarms from a {} of {} on", fewer ? "fewer" : "more",
+  std::string out = std::format("{} false alarms from a {} of {} on", fewer ? "fewer" : "more",
                                 curve.parameter, value_text(curve, points.front()));
   const auto other =
       std::ranges::find_if(points, [&](const auto& one) { return has_fewer(one) != fewer; });
   if (other != points.end())
-    out += fmt::format(" and {} from {} on", fewer ? "more" : "fewer", value_text(curve, *other));
+    out += std::format(" and {} from {} on", fewer ? "more" : "fewer", value_text(curve, *other));
   const auto end = std::ranges::find_if(
       curve.points, [&](const auto& one) { return one.value > points.back().value; });
   if (end != curve.points.end()) out += " (up to " + value_text(curve, *end) + ")";
@@ -51,13 +50,13 @@ std::string verdict_of(const FitCheck& comparison) {
     return "The fitted scenario does not agree with a replay of the recording on detection times, "
            "though it does on false alarms, so take these times from flatline replay.";
   if (!comparison.differs_widely()) {
-    return fmt::format(
+    return std::format(
         "The fitted scenario agrees with a replay of the recording, for timeouts from {} on{}.",
         value_text(timeouts, timeouts.points.front()),
         phi.points.empty() ? " (phi could not be replayed)" : " and for phi");
   }
   const bool only_phi = widely_differing(timeouts).empty();
-  return fmt::format(
+  return std::format(
       "The fitted scenario does not agree with a replay of the recording{}: it has {}, so judge {} "
       "with flatline replay on the recording itself.",
       only_phi ? " for phi, though it does for timeouts" : "",
@@ -73,7 +72,7 @@ std::string details_of(const ComparedCurve& curve) {
   };
   const ComparedPoint& worst = *std::ranges::max_element(
       points, [&](const auto& a, const auto& b) { return weight(a) < weight(b); });
-  std::string out = fmt::format(
+  std::string out = std::format(
       "{} {} of {}, the count is {} in the recording and {} in as much time of the scenario, which "
       "makes that setting look {} than it is.",
       is_phi(curve) ? "For phi with a" : "With a", curve.parameter, value_text(curve, worst),
@@ -89,7 +88,7 @@ std::string details_of(const ComparedCurve& curve) {
 }
 
 std::string detection_text(const ComparedCurve& curve, const ComparedDetection& detection) {
-  return fmt::format(
+  return std::format(
       "With a timeout of {}, 99 % of crashes are detected within {} in the recording and within {} "
       "in the scenario.",
       value_text(curve, curve.points[detection.point]), exact_time(detection.recorded_s, 3),
@@ -101,7 +100,7 @@ std::string replay_command(const FitRequest& request, const ComparedCurve& curve
   std::string out = "flatline replay " + path_for_shell(input.path);
   for (const std::string& path : request.rotated) out += " " + path_for_shell(path);
   for (const auto& [name, value] : given_options(input))
-    out += fmt::format(" --{} {}", name, for_shell(value));
+    out += std::format(" --{} {}", name, for_shell(value));
   if (input.clocks != "auto") out += " --clocks " + input.clocks;
   out += " --detector " + curve.detector;
   for (const std::string& setting : curve.settings) out += " --set " + setting;
@@ -109,17 +108,17 @@ std::string replay_command(const FitRequest& request, const ComparedCurve& curve
   const auto time = [](const ComparedPoint& point) {
     return rough_duration({std::llround(point.value * 1e9)});
   };
-  return out + fmt::format(" --axis timeout=log:{}:{}:16", time(curve.points.front()),
+  return out + std::format(" --axis timeout=log:{}:{}:16", time(curve.points.front()),
                            time(curve.points.back()));
 }
 
 report::LineChart curves_chart(const ComparedCurve& curve, const std::string& heading) {
   report::LineChart chart =
       chart_of("replay_" + curve.parameter + ".svg", heading,
-               fmt::format("False alarms of {}{}{} in a replay of the recording, and in the fitted "
+               std::format("False alarms of {}{}{} in a replay of the recording, and in the fitted "
                            "scenario. A curve ends where it has none.",
                            curve.detector, curve.settings.empty() ? "" : " with ",
-                           fmt::join(curve.settings, " and ")));
+                           joined_by(curve.settings, " and ")));
   chart.x = {curve.parameter, true, !is_phi(curve)};
   chart.y = {"false alarms an hour",
              curve.points.front().recorded > 0 || curve.points.front().expected > 0, false};

@@ -1,8 +1,7 @@
 // flatline fit of a list of round trips: the delay of one link.
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/failure.hpp"
 #include "base/text.hpp"
@@ -17,7 +16,7 @@ namespace flatline::study {
 std::string delay_scenario(const FitRequest& request, const char* measured,
                            const std::string& network, const char* from, const char* to) {
   const Duration interval = request.interval.ns > 0 ? request.interval : kUsualInterval;
-  return fmt::format(R"({{
+  return std::format(R"({{
   "name": {},
   "why": "Which settings suit the {} that were measured?",
   "duration": {},
@@ -44,13 +43,13 @@ Fitted fit_round_trip_list(const FitRequest& request) {
   FitParts parts;
   parts.size = std::to_string(delays.size()) + " round trips";
   parts.remarks = {"the file measures round trips: delays are there and back"};
-  parts.scenario.text = fmt::format(
+  parts.scenario.text = std::format(
       R"(// Fitted by flatline {} from {}: {}.
 // The list has no times. The interval is assumed, and the scenario has no pauses and no bursts.
 )",
       FLATLINE_VERSION, name.file, parts.size);
   if (list.lost == 0) parts.scenario.text += "// It shows no failed probe: loss 0 is assumed.\n";
-  const std::string network = fmt::format(
+  const std::string network = std::format(
       "  \"nodes\": {{\"sender\": 1, \"monitor\": 1}},\n"
       "  \"link\": {{\"delay\": {}, \"loss\": {}}},\n",
       delay.recorded ? R"({"empirical": "delays.csv"})"
@@ -61,10 +60,10 @@ Fitted fit_round_trip_list(const FitRequest& request) {
   parts.page.kind = "flatline fit";
   parts.page.title = name.file;
   parts.page.summary = {
-      fmt::format(
+      std::format(
           "{} become the delay of the link: half of them took up to {}, and the longest {}.",
           parts.size, exact_time(median.seconds(), 3), exact_time(longest.seconds(), 3)),
-      list.lost > 0 ? fmt::format("{} of {} probes failed, and count as loss.", list.lost, sent)
+      list.lost > 0 ? std::format("{} of {} probes failed, and count as loss.", list.lost, sent)
                     : "The list shows no failed probe, so the loss is not known.",
       "A list says nothing about silences or pauses.", list.said};
   parts.page.charts = {

@@ -1,14 +1,13 @@
 #include "recordings/fit_page.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <bit>
 #include <cmath>
+#include <format>
 
 #include "base/text.hpp"
 #include "base/units.hpp"
+#include "base/words.hpp"
 #include "recordings/alarm_log.hpp"
 
 namespace flatline::study {
@@ -106,28 +105,28 @@ std::string summary(const fit::TraceFit& fit, bool is_round_trip) {
   const bool has_delays = fit.shown == fit::Shown::delay && fit.parts.size() > 1;
   if (has_delays) {
     const std::vector<double>& way = fit.parts[1].quantiles;  // at kPartShares
-    out.push_back(fmt::format("Half of the {} take up to {}, 99 % up to {}, and the slowest {}.",
+    out.push_back(std::format("Half of the {} take up to {}, 99 % up to {}, and the slowest {}.",
                               is_round_trip ? "round trips" : "heartbeats",
                               time(std::llround(way[1])), time(std::llround(way[3])),
                               time(std::llround(way.back()))));
   }
   if (fit.loss && fit.loss->lost == 0) out.emplace_back("No heartbeat was lost.");
   if (fit.outages)
-    out.push_back(fmt::format("The link had {} of up to {}, which the scenario repeats at that rate.",
+    out.push_back(std::format("The link had {} of up to {}, which the scenario repeats at that rate.",
                               so_many(fit.outages->seen, "outage"), time(fit.outages->lengths_ns.back())));
   if (fit.loss && fit.loss->probability.value > 0)
-    out.push_back(fmt::format("The {}loss is {}{}.", fit.outages ? "other " : "",
+    out.push_back(std::format("The {}loss is {}{}.", fit.outages ? "other " : "",
                               readable_odds(fit.loss->probability.value),
                               fit.loss->choose_bursts ? ", and comes in bursts" : ""));
   const auto add = [&](const char* what, const fit::StallPart& stalls) {
     if (has_delays && stalls.seen > 0 && !stalls.lengths_ns.empty())
-      out.push_back(fmt::format("{} {}, for up to {}.", what, so_many(stalls.seen, "time"),
+      out.push_back(std::format("{} {}, for up to {}.", what, so_many(stalls.seen, "time"),
                                 time(stalls.lengths_ns.back())));
   };
   add("The sender stalled", fit.sender);
   if (fit.way) add("The network held heartbeats up", *fit.way);
   if (fit.monitor) add("The monitor stalled", *fit.monitor);
-  return fmt::format("{}", fmt::join(out, " "));
+  return joined_by(out, " ");
 }
 
 // Each link has a row and a curve of its own.

@@ -71,7 +71,7 @@ fit::Record record_of(const Scanned& one, Duration interval) {
 }
 
 fit::Record joined_record(const std::vector<Scanned>& senders, Duration interval) {
-  const auto all_have = [&](bool TraceScan::*what) {
+  const auto all_have = [&](bool TraceScan::* what) {
     return std::ranges::all_of(senders, [&](const Scanned& one) { return one.scan.*what; });
   };
   const Scanned& first = senders.front();

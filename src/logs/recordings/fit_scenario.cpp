@@ -1,8 +1,5 @@
 #include "recordings/fit_scenario.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
@@ -69,8 +66,8 @@ namespace {
 
 std::string column(const std::string& name, const std::vector<std::int64_t>& values) {
   std::string out = name + "\n";
-  fmt::format_to(std::back_inserter(out), "{}\n", fmt::join(values, "\n"));
-  return out;
+  for (const std::int64_t value : values) out.append(std::to_string(value)).append("\n");
+  return values.empty() ? out + "\n" : out;
 }
 
 }  // namespace

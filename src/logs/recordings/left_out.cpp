@@ -2,13 +2,12 @@
 
 #include "recordings/left_out.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
+#include <format>
 #include <set>
 
 #include "base/units.hpp"
+#include "base/words.hpp"
 #include "loading/input_file.hpp"
 
 namespace flatline::study {
@@ -50,11 +49,11 @@ struct EndlessSilences {
 
   void describe(std::vector<std::string>& out) const {
     if (count == 0) return;
-    out.push_back(fmt::format(
+    out.push_back(std::format(
         "{} is not heard in the last {} of its file (after line {}){}. A silence without an end is "
         "taken for a crash.",
         sender, exact_time(longest.seconds(), 3), line,
-        count > 1 ? fmt::format(", and {} more stop early", count - 1) : ""));
+        count > 1 ? std::format(", and {} more stop early", count - 1) : ""));
   }
 };
 
@@ -79,13 +78,13 @@ void describe_heartbeats(const Observed& observed, std::vector<std::string>& out
         guessed.size() > kMostGuesses)
       continue;
     out.push_back(observed.files().size() == 1 ? facts.guess
-                                               : fmt::format("{}: {}", file.path, facts.guess));
+                                               : std::format("{}: {}", file.path, facts.guess));
   }
   if (guessed.size() > kMostGuesses)
     out.emplace_back("Other files have other lines; see inspect --lines.");
   endless.describe(out);
   if (lines > 0)
-    out.push_back(fmt::format("{} {} left out.", lines, lines == 1 ? "line was" : "lines were"));
+    out.push_back(std::format("{} {} left out.", lines, lines == 1 ? "line was" : "lines were"));
 }
 
 void describe_pauses(const Observed& observed, std::vector<std::string>& out) {
@@ -119,9 +118,9 @@ void describe_files(const Observed& observed, trace::Kind used, std::vector<std:
   if (names.empty()) return;
   const std::size_t more = names.size() - std::min(names.size(), kMostNamed);
   names.resize(names.size() - more);
-  out.push_back(fmt::format("No {} were taken from {}{}.", trace::name_of(used),
-                            fmt::join(names, ", "),
-                            more > 0 ? fmt::format(" and {} more", more) : ""));
+  out.push_back(std::format("No {} were taken from {}{}.", trace::name_of(used),
+                            joined_by(names, ", "),
+                            more > 0 ? std::format(" and {} more", more) : ""));
 }
 
 }  // namespace
@@ -178,7 +177,7 @@ void add_remarks_on_reading(const Observed& observed, std::vector<std::string>& 
       const auto is_same = [&](const std::string& known) { return known.ends_with(one); };
       if (std::ranges::none_of(remarks, is_same) && added.insert(one).second &&
           added.size() <= kMostAdded)
-        remarks.push_back(fmt::format("{}: {}", path, one));
+        remarks.push_back(std::format("{}: {}", path, one));
     }
   };
   for (const TraceInput& file : observed.traces(observed.kind())) {
@@ -189,7 +188,7 @@ void add_remarks_on_reading(const Observed& observed, std::vector<std::string>& 
   }
   if (added.size() > kMostAdded)
     remarks.push_back(
-        fmt::format("flatline inspect has {} more of such remarks", added.size() - kMostAdded));
+        std::format("flatline inspect has {} more of such remarks", added.size() - kMostAdded));
 }
 
 }  // namespace flatline::study

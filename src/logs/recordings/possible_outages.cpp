@@ -2,17 +2,16 @@
 
 #include "recordings/possible_outages.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <format>
 #include <functional>
 
 #include "base/round_numbers.hpp"
 #include "base/text.hpp"
 #include "base/units.hpp"
+#include "base/words.hpp"
 #include "recordings/crashes.hpp"
 
 namespace flatline::study {
@@ -101,21 +100,21 @@ std::string PossibleOutages::sentence() const {
   constexpr std::size_t kMostNamed = 5;
   std::vector<std::string> named;
   for (const SilenceEvent& event : std::span(events).first(std::min(events.size(), kMostNamed)))
-    named.push_back(fmt::format("{} {}", event.name(), round_time(event.length().seconds())));
+    named.push_back(std::format("{} {}", event.name(), round_time(event.length().seconds())));
   const bool is_one = events.size() == 1;
   const char* ending = is_one ? "s" : "";
-  return fmt::format(
+  return std::format(
       "{} {}{} {}: {}{}.", is_one ? "One" : std::to_string(events.size()),
       are_alarms ? "alarm" : "silence", is_one ? "" : "s",
-      outlast_limit ? fmt::format("outlast{} your time limit", ending)
-                    : fmt::format("stand{} far apart", ending),
-      fmt::join(named, ", "),
-      events.size() > kMostNamed ? fmt::format(" and {} more", events.size() - kMostNamed) : "");
+      outlast_limit ? std::format("outlast{} your time limit", ending)
+                    : std::format("stand{} far apart", ending),
+      joined_by(named, ", "),
+      events.size() > kMostNamed ? std::format(" and {} more", events.size() - kMostNamed) : "");
 }
 
 std::string PossibleOutages::step() const {
   const char* what = events.size() == 1 ? "that was a real outage" : "these were real outages";
-  return fmt::format("If {}, add --crash-after {}.",
+  return std::format("If {}, add --crash-after {}.",
                      are_all_shared() ? "the recorder was down" : what,
                      format_duration(crash_after));
 }

@@ -4,10 +4,9 @@
 
 #include "recordings/record.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 #include <functional>
 #include <map>
 #include <mutex>
@@ -139,7 +138,7 @@ std::string bad_days_text(const conclusion::AlarmTally& tally) {
   std::int64_t worst = 0;
   double sum = 0;
   while (3 * sum < 2 * tally.alarms()) sum += days[static_cast<std::size_t>(worst++)];
-  return fmt::format(
+  return std::format(
       "{:.0f} of the {:.0f} false alarms fall on {}. The interval is wider for that, but worse "
       "days may come.",
       sum, tally.alarms(), so_many(worst, "day"));
@@ -163,7 +162,7 @@ struct Record::Parts {
     if (log.leader_changes) {
       notes.emplace_back("Every change of the leader counts, also after a restart or a crash.");
     } else if (log.alarms.empty()) {
-      notes.push_back(fmt::format(
+      notes.push_back(std::format(
           "No line of the log tells of an alarm. Make sure that {} writes its alarms there.",
           product.name()));
     }
@@ -171,7 +170,7 @@ struct Record::Parts {
       notes.emplace_back(
           "The log names sessions, not nodes. Say with --on how many nodes you have.");
     } else if (!extent.is_of_leader && !extent.is_said) {
-      notes.push_back(fmt::format("The log names {}; if you have more, say so with --on.",
+      notes.push_back(std::format("The log names {}; if you have more, say so with --on.",
                                   so_many(log.nodes, "node")));
     }
     if (!given.time)
@@ -197,7 +196,7 @@ struct Record::Parts {
     for (std::string& sentence : sentences_on_reading(*observed, observed->kind()))
       notes.push_back(std::move(sentence));
     if (read.heard_once() > 0)
-      notes.push_back(fmt::format("Left out: {} with a single heartbeat.",
+      notes.push_back(std::format("Left out: {} with a single heartbeat.",
                                   so_many(read.heard_once(), "sender")));
     if (watches_leader)
       notes.emplace_back(
@@ -216,7 +215,7 @@ struct Record::Parts {
         product.gaps_sentence(true, false).empty())
       return;
     doubts.push_back(
-        {fmt::format("The recording lost {:.1f} % of its packets, but only its silences "
+        {std::format("The recording lost {:.1f} % of its packets, but only its silences "
                      "count here. For the false alarms that loss makes in {}, see "
                      "flatline tune {} --set loss={:.3f}.",
                      100 * loss, product.name(), product.name(), loss),
@@ -378,7 +377,7 @@ std::vector<std::string> Record::cautions(const Tried& setting, const Tried& ran
     const bool breaks = std::any_of(targets.begin(), targets.end(), [&](const auto& target) {
       return target.is_rate() && !target.of_cluster() && own > allowed(target);
     });
-    out.push_back(fmt::format("{} has {:.0f} of the {:.0f} false alarms. {}", node->name,
+    out.push_back(std::format("{} has {:.0f} of the {:.0f} false alarms. {}", node->name,
                               node->alarms, tally.alarms(),
                               breaks ? "That node breaks the limit, whatever the mean does."
                                      : "Its own rate is far above the mean of all nodes."));

@@ -162,7 +162,7 @@ ReplayRequest with_named_programs(ReplayRequest request) {
   return request;
 }
 
-bool needs(const std::vector<sim::JudgedSetting>& settings, bool detect::DetectorInfo::*what) {
+bool needs(const std::vector<sim::JudgedSetting>& settings, bool detect::DetectorInfo::* what) {
   return std::ranges::any_of(settings,
                              [&](const sim::JudgedSetting& one) { return one.info->*what; });
 }

@@ -2,10 +2,9 @@
 
 #include "recordings/silences.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 #include <tuple>
 
 #include "base/failure.hpp"
@@ -179,14 +178,14 @@ AlarmCauses Silences::causes() const {
   const std::int64_t times = std::ranges::count_if(events_, &SilenceEvent::is_shared);
   std::string sentence =
       times == 1
-          ? fmt::format("The senders fell silent together once, for {}.", exact_time(longest_s, 3))
-          : fmt::format("The senders fell silent together {} times, for up to {}.", times,
+          ? std::format("The senders fell silent together once, for {}.", exact_time(longest_s, 3))
+          : std::format("The senders fell silent together {} times, for up to {}.", times,
                         exact_time(longest_s, 3));
   if (is_longest_shared())
-    sentence += fmt::format(" {} A longer timeout only hides that.",
+    sentence += std::format(" {} A longer timeout only hides that.",
                             likely_causes(AlarmSymptom::many_at_once));
   return {{std::move(sentence)},
-          fmt::format(R"({{"at_once":{{"times":{},"longest_s":{}}}}})", times, longest_s),
+          std::format(R"({{"at_once":{{"times":{},"longest_s":{:.15g}}}}})", times, longest_s),
           false,
           is_longest_shared() ? 1U : 0U};
 }

@@ -210,9 +210,10 @@ Result<Opened> open_trace(LineReader lines, bool unwraps) {
   // If the look-ahead is full of blank lines, text may still follow.
   constexpr std::size_t kMostBlankLines = 1000;
   out.is_empty =
-      ahead.size() < kMostBlankLines && std::ranges::all_of(ahead, [](std::string_view line) {
-        return trimmed(line).empty() || is_note_of_journal(line);
-      });
+      ahead.size() < kMostBlankLines &&
+      std::ranges::all_of(
+          ahead,
+          [](std::string_view line) { return trimmed(line).empty() || is_note_of_journal(line); });
   out.format = recognised(ahead);
   if (out.format == Format::log && is_table_of_times(ahead)) out.format = Format::table;
   if ((out.format == Format::ping || out.format == Format::ping_windows) &&

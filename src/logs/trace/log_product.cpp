@@ -22,7 +22,7 @@ bool is_of_library(const LogWords& product) {
 std::optional<ProductMatch> likeliest(const std::vector<ProductMatch>& matches,
                                       const FilesRead& read, const AlarmWords& words) {
   const std::size_t asked = words.products.size(), known = asked + words.others.size();
-  const auto first = [&](std::size_t from, std::size_t to, std::int64_t ProductMatch::*evidence,
+  const auto first = [&](std::size_t from, std::size_t to, std::int64_t ProductMatch::* evidence,
                          bool of_libraries = false) {
     return std::ranges::find_if(matches, [&](const ProductMatch& one) {
       if (one.product < from || one.product >= to || one.*evidence == 0) return false;

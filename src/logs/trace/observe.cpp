@@ -26,7 +26,7 @@ std::optional<Problem> take_alarms(FilesRead& read, const ObserveOptions& option
   if (!of_logs) return of_logs.problems().front();
   std::optional<SignsRead>& signs = read.of_form ? read.of_form : of_logs.value();
   if (read.of_form && of_logs.value() && has_verdict(*of_logs.value())) {
-    const auto first = [&](bool FileRead::*is) {
+    const auto first = [&](bool FileRead::* is) {
       return std::ranges::find_if(read.files, [&](const FileRead& file) { return file.*is; })->path;
     };
     return file_problem(first(&FileRead::has_product),

@@ -21,8 +21,7 @@ namespace flatline::config {
 namespace {
 
 std::string as_variable(std::string name) {
-  std::ranges::replace_if(
-      name, [](char c) { return c == '.' || c == '-'; }, '_');
+  std::ranges::replace_if(name, [](char c) { return c == '.' || c == '-'; }, '_');
   return name;
 }
 

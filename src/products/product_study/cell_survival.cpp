@@ -2,9 +2,8 @@
 
 #include "product_study/cell_survival.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "base/failure.hpp"
@@ -92,7 +91,7 @@ results::TableLots CellSurvival::beside(const results::TableLots& rows) {
 
 std::string CellSurvival::left_out() const {
   if (plan_.cells <= most_listed()) return "";
-  return fmt::format(
+  return std::format(
       "The survived pause is simulated for the first {} of {} settings. --summary shows it for the "
       "best ones.",
       most_listed(), plan_.cells);

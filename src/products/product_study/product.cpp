@@ -1,10 +1,9 @@
 #include "product_study/product.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <format>
 #include <nlohmann/json.hpp>
 #include <system_error>
 #include <utility>
@@ -135,7 +134,7 @@ void require_own_settings(const systems::System& system, const std::string& opti
                           const std::vector<std::string>& texts) {
   for (const std::string& text : texts) {
     if (is_of_relative(system, text.substr(0, text.find('='))))
-      fail(kUsage, fmt::format("{} {}: {} If you run {}, name that product.", option, text,
+      fail(kUsage, std::format("{} {}: {} If you run {}, name that product.", option, text,
                                system.former().meaning, system.former().name));
   }
 }

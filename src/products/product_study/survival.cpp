@@ -2,16 +2,15 @@
 
 #include "product_study/survival.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 namespace flatline::study {
 namespace {
 
 std::string with_length(const systems::Silence& silence) {
-  return fmt::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
+  return std::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
 }
 
 }  // namespace
@@ -46,10 +45,10 @@ Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& c
 std::string survival_sentence(const Survival& survival) {
   const auto& [survived, next, below, above, is_close] = survival;
   if (!below)
-    return above ? fmt::format("That is not enough even for {}.", with_length(*above)) : "";
+    return above ? std::format("That is not enough even for {}.", with_length(*above)) : "";
   if (!above)
-    return fmt::format("That is enough even for {}.", with_length(next ? *below : survived.back()));
-  return fmt::format("That is enough for {}, but not {}for {}.", with_length(*below),
+    return std::format("That is enough even for {}.", with_length(next ? *below : survived.back()));
+  return std::format("That is enough for {}, but not {}for {}.", with_length(*below),
                      is_close ? "always " : "", with_length(*above));
 }
 
@@ -60,18 +59,18 @@ std::string survives_text(std::optional<double> survives_s) {
   const auto us = static_cast<std::int64_t>(std::floor(*survives_s * 1e6 + 1e-3));
   if (us >= 100 * kMinuteUs) {
     const std::int64_t tens = us % kHourUs / (10 * kMinuteUs);
-    return fmt::format("{} h", us / kHourUs) + (tens > 0 ? fmt::format(" {}0 min", tens) : "");
+    return std::format("{} h", us / kHourUs) + (tens > 0 ? std::format(" {}0 min", tens) : "");
   }
   if (us >= 2 * kMinuteUs) {
     const std::int64_t tens = us >= 10 * kMinuteUs ? 0 : us % kMinuteUs / (10 * kSecondUs);
-    return fmt::format("{} min", us / kMinuteUs) + (tens > 0 ? fmt::format(" {}0 s", tens) : "");
+    return std::format("{} min", us / kMinuteUs) + (tens > 0 ? std::format(" {}0 s", tens) : "");
   }
   std::int64_t unit = 1;
   while (us / unit >= 100) unit *= 10;
   const std::int64_t kept = us / unit * unit;
   if (kept > 0 && kept < kSecondUs / 10)
-    return fmt::format("{} ms", static_cast<double>(kept) / 1e3);
-  return fmt::format("{} s", static_cast<double>(kept) / 1e6);
+    return std::format("{:.15g} ms", static_cast<double>(kept) / 1e3);
+  return std::format("{:.15g} s", static_cast<double>(kept) / 1e6);
 }
 
 }  // namespace flatline::study

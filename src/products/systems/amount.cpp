@@ -70,7 +70,8 @@ Result<double> parse_amount(const Fact& fact, std::string_view text) {
     return static_cast<double>(count.value());
   }
   if (fact.unit == Unit::word) {
-    const auto found = std::find(fact.words.begin(), fact.words.end(), text);
+    auto found = std::ranges::find(fact.words, text);
+    if (found == fact.words.end()) found = std::ranges::find(fact.words, lower_case(text));
     if (found == fact.words.end()) return refusal(text, joined(fact.words, " or "));
     return static_cast<double>(found - fact.words.begin());
   }

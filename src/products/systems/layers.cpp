@@ -2,9 +2,8 @@
 
 #include "systems/layers.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <limits>
 
 #include "systems/relation_evaluation.hpp"
@@ -109,7 +108,7 @@ std::optional<Conflict> conflict_of(const RelationContext& context, const Confli
   // A remark on an unknown value would say nothing.
   if (may_be_kept && (is_guess || rule.harm == Harm::unknown)) return std::nullopt;
   if (doubts.unknown.empty() && !of_needs.least.empty())
-    doubts.unknown = fmt::format("the {} of this connection", of_needs.least);
+    doubts.unknown = std::format("the {} of this connection", of_needs.least);
   config::Given at;
   Conflict out{rule.name,
                {context.product(0), context.product(1)},
@@ -120,11 +119,11 @@ std::optional<Conflict> conflict_of(const RelationContext& context, const Confli
                at.line};
   if (may_be_kept) {
     out.harm = Harm::unknown;
-    out.text = fmt::format("{} is not known, so {} may have the conflict \"{}\".", of_needs.unknown,
+    out.text = std::format("{} is not known, so {} may have the conflict \"{}\".", of_needs.unknown,
                            context.relation().title, rule.name);
   } else if (!doubts.unknown.empty() && !is_guess) {
     out.harm = Harm::unknown;
-    out.text = fmt::format("{} But {} is not known.", out.text, doubts.unknown);
+    out.text = std::format("{} But {} is not known.", out.text, doubts.unknown);
   }
   if (const Inequality* one = rule.needs.empty() ? nullptr : &rule.needs.back();
       one != nullptr && one->less && !may_be_kept)

@@ -2,10 +2,9 @@
 
 #include "systems/machines.hpp"
 
-#include <fmt/format.h>
-
 #include <array>
 #include <cmath>
+#include <format>
 #include <utility>
 
 #include "base/words.hpp"
@@ -38,13 +37,13 @@ std::string list_of(const std::vector<std::string>& names) {
 // Writes the times of an entry of machines.json as the keys of a fault, in JSON.
 std::string times_of(const Node& stop, std::string length = {}) {
   if (length.empty())
-    length = fmt::format(R"({{"lognormal":{{"median":"{}","sigma":{}}}}})",
+    length = std::format(R"({{"lognormal":{{"median":"{}","sigma":{}}}}})",
                          stop.find("median")->text, stop.find("sigma")->text);
-  return fmt::format(R"("mean_time_between":"{}","length":{})", stop.find("every")->text, length);
+  return std::format(R"("mean_time_between":"{}","length":{})", stop.find("every")->text, length);
 }
 
 std::string stall_of(const Node& stop, const std::string& nodes, std::string length = {}) {
-  return fmt::format(R"({{"stall":{{"nodes":{},{}}}}})", nodes, times_of(stop, std::move(length)));
+  return std::format(R"({{"stall":{{"nodes":{},{}}}}})", nodes, times_of(stop, std::move(length)));
 }
 
 Fact fault_fact(std::string name, const std::string& meaning, std::string pointer) {
@@ -128,7 +127,7 @@ void add_kinds(Product& product) {
   fact.unit = Unit::word;
   for (const Machines kind : kAllMachines) {
     fact.words.emplace_back(name_of(kind));
-    fact.meaning += fmt::format(" {}: {}.", name_of(kind), meaning_of(kind));
+    fact.meaning += std::format(" {}: {}.", name_of(kind), meaning_of(kind));
   }
   fact.usual.emplace_back().value = static_cast<int>(Machines::usual);
   product.machines->place = product.facts.size();
@@ -141,9 +140,9 @@ std::string time_text(double ns) {
       {{86400e9, "days"}, {3600e9, "h"}, {1e9, "s"}}};
   for (const auto& [size, unit] : kUnits) {
     const bool is_one_day = ns == kUnits.front().first && size == ns;
-    if (std::fmod(ns, size) == 0 && !is_one_day) return fmt::format("{:.0f} {}", ns / size, unit);
+    if (std::fmod(ns, size) == 0 && !is_one_day) return std::format("{:.0f} {}", ns / size, unit);
   }
-  return fmt::format("{:.0f} ms", ns / 1e6);
+  return std::format("{:.0f} ms", ns / 1e6);
 }
 
 // "10 s to 60 s"
@@ -159,13 +158,13 @@ std::string how_often(double every_ns) {
   constexpr std::array<std::pair<int, const char*>, 5> kWords{
       {{1, "an hour"}, {24, "a day"}, {168, "a week"}, {720, "a month"}, {8760, "a year"}}};
   for (const auto& [count, words] : kWords) {
-    if (every_ns == static_cast<double>(hours(count).ns)) return fmt::format("once {}", words);
+    if (every_ns == static_cast<double>(hours(count).ns)) return std::format("once {}", words);
   }
   return "every " + time_text(every_ns);
 }
 
 std::string stop_text(const Node& stop, double length_ns = 0) {
-  return fmt::format("{} for {}", how_often(nanoseconds_of(stop.find("every"))),
+  return std::format("{} for {}", how_often(nanoseconds_of(stop.find("every"))),
                      time_text(length_ns > 0 ? length_ns : nanoseconds_of(stop.find("median"))));
 }
 
@@ -176,14 +175,14 @@ std::string own_faults(const Product& product, const Settings& settings,
   const std::size_t every = *product.place_of(kind + "_every");
   const std::size_t length = *product.place_of(kind + "_length");
   const Place* const range = range_of(product.facts[length], world);
-  std::string out = fmt::format(
+  std::string out = std::format(
       "{} {} for {}.", how_often(settings.granted(every)), happens,
       range != nullptr ? range_words(*range) + ", evenly spread, and never longer"
-                       : fmt::format("{} in the median, and a few {} last many times as long",
+                       : std::format("{} in the median, and a few {} last many times as long",
                                      time_text(settings.granted(length)), faults));
   for (const std::size_t place : {every, length}) {
     if (!settings.is_given(place))
-      out += fmt::format(" You did not set {}.", product.facts[place].name);
+      out += std::format(" You did not set {}.", product.facts[place].name);
   }
   return out;
 }
@@ -200,12 +199,12 @@ std::string assumed_stops(const Product& product, const Settings& settings,
     std::vector<std::string> stops;
     for (const auto& stop : below(&machines_file(), {"machines", kind, "stops"})->members)
       stops.push_back(stop_text(stop.value));
-    out = fmt::format("Assumed, not measured: {} machines ({}). A node stops {} in the median.",
+    out = std::format("Assumed, not measured: {} machines ({}). A node stops {} in the median.",
                       kind, meaning_of(settings.machines()), joined(stops, " and "));
   }
   const Node* added = below(&machines_file(), {"additions", product.machines->adds});
   if (added == nullptr || (settings.has_own_pauses() && !own)) return out;
-  return fmt::format("{} {} {}.", out, added->find("happens")->text,
+  return std::format("{} {} {}.", out, added->find("happens")->text,
                      stop_text(*added->find(kind), own ? static_cast<double>(own->length.ns) : 0));
 }
 
@@ -306,7 +305,7 @@ std::vector<std::string> Settings::stops() const {
   if (has_gaps())
     out.insert(
         out.begin() + behind_first,
-        fmt::format(R"({{"partition":{{"a":{},"b":{},"each":true,{}}}}})", list_of(on.groups),
+        std::format(R"({{"partition":{{"a":{},"b":{},"each":true,{}}}}})", list_of(on.groups),
                     scenario::in_quotes(on.cut_from), times_of(*machines_file().find("own_gaps"))));
   return out;
 }
@@ -348,7 +347,7 @@ std::string System::assumed_gaps() const {
   if (!product_->machines || product_->machines->cut_from.empty()) return "";
   const Settings settings(*product_, release_, values_);
   if (!settings.has_gaps())
-    return fmt::format(
+    return std::format(
         "No {} is assumed to lose its network. If yours do:  --set partition_every=8h", watched());
   return "Gaps in coverage: " + own_faults(*product_, settings, world_, "partition",
                                            "a " + watched() + " loses its network", "gaps");
@@ -385,10 +384,10 @@ std::string System::assumed() const {
     const auto place = product_->place_of(name);
     if (!place || std::ranges::count(mentioned, name) > 0) continue;
     if (!settings.is_usual(*place) || range_of(product_->facts[*place], world_) != nullptr)
-      out += fmt::format(" You set {} to {}.", name, format_parameter(name).text);
+      out += std::format(" You set {} to {}.", name, format_parameter(name).text);
   }
   if (const auto few = product_->place_of("pause_nodes"); few && !settings.is_usual(*few)) {
-    out += fmt::format(
+    out += std::format(
         " A rate for one node is the mean of all: those that pause have up to {:.0f} times as many "
         "false alarms.",
         std::ceil(settings.granted(*product_->place_of("nodes")) / settings.granted(*few)));

@@ -140,7 +140,7 @@ class RelationReader {
   }
 
   template <typename Item>
-  std::optional<std::size_t> place_of(const std::vector<Item>& items, std::string Item::*member,
+  std::optional<std::size_t> place_of(const std::vector<Item>& items, std::string Item::* member,
                                       const std::string& name) {
     const auto found = std::ranges::find(items, name, member);
     if (found == items.end()) return std::nullopt;

@@ -3,9 +3,8 @@
 
 #include "systems/relation_evaluation.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/text.hpp"
 #include "config/condition.hpp"
@@ -19,7 +18,7 @@ constexpr double kSecond = 1e9;
 
 std::string seconds_text(double ns) {
   constexpr double kTen = 10 * kSecond;
-  return (ns < kTen ? format_number(ns / kSecond, 2) : fmt::format("{:.0f}", ns / kSecond)) + " s";
+  return (ns < kTen ? format_number(ns / kSecond, 2) : std::format("{:.0f}", ns / kSecond)) + " s";
 }
 
 config::Way way_to(const LayerFact& fact) {
@@ -202,10 +201,10 @@ std::string RelationContext::value_with_origin(std::size_t place, config::Given&
     amount = given && given->is_variable ? given->value : own.asked;
     if (own.asked != own.usual) from = "--set";
   }
-  if (given) from = fmt::format("{}:{}", given->file, given->line);
+  if (given) from = std::format("{}:{}", given->file, given->line);
   if (given && given->is_assumed && one.kind == Term::Kind::fact) from = "the default, at " + from;
   if (given && at.file.empty()) at = *given;
-  return fmt::format("{} {} ({})", one.name, amount, from);
+  return std::format("{} {} ({})", one.name, amount, from);
 }
 
 std::string RelationContext::render(const Wording& wording, config::Given& at) const {
@@ -222,7 +221,7 @@ std::string RelationContext::render(const Wording& wording, config::Given& at) c
       out += value_with_origin(*phrase.term, at);
     } else if (phrase.role && phrase.is_place && layers_[*phrase.role] != nullptr) {
       const config::Block& block = layers_[*phrase.role]->block;
-      out += fmt::format("{}{}({}:{})", block.name, block.name.empty() ? "" : " ", block.file,
+      out += std::format("{}{}({}:{})", block.name, block.name.empty() ? "" : " ", block.file,
                          block.line);
       if (at.file.empty()) at = {"", "", block.file, block.line};
     } else if (phrase.role) {

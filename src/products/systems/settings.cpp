@@ -1,10 +1,8 @@
 // The settings of a product worked out: defaults, ranges, and what they mean in the scenario.
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/text.hpp"
 #include "base/words.hpp"
@@ -109,7 +107,7 @@ std::string Settings::range(std::size_t fact) const {
   const std::string inside = allowed(about);
   if (inside.empty()) return "any";
   if (!about.is_clamped) return inside;
-  return fmt::format("{}; {} are silently brought back to that", inside,
+  return std::format("{}; {} are silently brought back to that", inside,
                      clamps(product_, fact, about.bounds.front()) ? "others" : "higher ones");
 }
 
@@ -138,7 +136,7 @@ Problems Settings::refusals() const {
   if (product_.stand_in && is_given(*product_.stand_in) && is_given(product_.dial_place)) {
     const std::string& count = product_.facts[*product_.stand_in].name;
     problems.emplace_back().message =
-        fmt::format("{} and {} both say how long to wait", product_.dial.name, count);
+        std::format("{} and {} both say how long to wait", product_.dial.name, count);
     problems.back().expected = "only one of them";
   }
   return problems.empty() ? of_defaults : problems;
@@ -201,7 +199,7 @@ Result<scenario::Document> Settings::scenario() const {
       for (const scenario::Member& fault : own->members)
         faults += scenario::json_of(fault.value) + ",";
     }
-    problems = write({"/faults", fmt::format("[{}{}]", faults, fmt::join(added, ","))});
+    problems = write({"/faults", std::format("[{}{}]", faults, joined_by(added, ","))});
   }
   for (std::size_t i = 0; i < product_.facts.size(); ++i) {
     // The profile in the scenario brings them, also where an axis changes it.

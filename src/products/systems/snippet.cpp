@@ -72,7 +72,7 @@ std::vector<Lines> System::lines_to_paste(const std::vector<std::string>& commen
       if (!place) return {name == "name" ? called_ : "{" + name + "}", false, false};
       const double amount = settings.granted(*place);
       const std::string value = name.ends_with(" in Go") ? in_go(amount)
-                                : has_unit               ? format_number(amount / step_of(unit))
+                                : has_unit ? format_number(amount / step_of(unit))
                                            : format_amount(product_->facts[*place], amount);
       // The profile names the block of the other settings, so it never decides alone what is shown.
       if (place == product_->profile && !product_->facts[*place].is_switch())

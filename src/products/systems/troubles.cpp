@@ -2,9 +2,8 @@
 
 #include "systems/troubles.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/text.hpp"
 #include "base/words.hpp"
@@ -73,17 +72,17 @@ Result<Silence> parse_silence(std::string_view text) {
   if (length.ok() && length.value().ns > 0)
     return Silence{"", "a pause", length.value(), false, ""};
   Problem problem;
-  problem.message = fmt::format("\"{}\" is neither a time nor the name of a silence", text);
+  problem.message = std::format("\"{}\" is neither a time nor the name of a silence", text);
   problem.expected = "a time such as 10s, or a name in flatline list silences";
   if (const scenario::Node* endless = silences_file().find("endless")->find(name)) {
-    problem.message = fmt::format("no timeout outlasts {}: {}", name, endless->text);
+    problem.message = std::format("no timeout outlasts {}: {}", name, endless->text);
     problem.expected = "the longest absence that you want to allow, such as 5m";
   } else if (length.ok() || text.starts_with('-') || text == "0") {
-    problem.message = fmt::format("\"{}\" is no length of a pause", text);
+    problem.message = std::format("\"{}\" is no length of a pause", text);
     problem.expected = "a time above 0s";
   } else if (parse_number(text).ok()) {
-    problem.message = fmt::format("\"{}\" has no unit", text);
-    problem.expected = fmt::format("{0}s or {0}ms", text);
+    problem.message = std::format("\"{}\" has no unit", text);
+    problem.expected = std::format("{0}s or {0}ms", text);
   } else if (holding_it.empty()) {
     problem.suggestion = nearest_name(name, names);
   } else {

@@ -131,7 +131,7 @@ class Tune(Asking):
         dead = self.scenario(link={"delay": "1ms", "loss": 1})
         done = self.flatline("tune", dead, "--within", "5s", "--format", "table")
         self.assertEqual(done.code, 10, done)
-        self.assertRegex(flowing(done.out), "cannot work.*the nodes of worker are never trusted")
+        self.assertRegex(flowing(done.out), "cannot work.*the nodes of group worker are never trusted")
 
     @slow
     def test_a_free_value_is_counted_until_it_is_proved_where_the_estimate_refuses(self):

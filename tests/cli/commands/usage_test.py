@@ -22,7 +22,7 @@ class Usage(ProgramTest):
     def test_no_command_is_a_usage_error_that_shows_the_help(self):
         done = self.flatline()
         self.assertEqual((done.code, done.out), (2, ""))
-        self.assertTrue(done.err.startswith("Start here:\n"), done)
+        self.assertEqual(done.err, self.succeed("--help").out)
 
     def test_unknown_words_are_named_with_the_nearest_known_one(self):
         for arguments, fragments in [
@@ -130,9 +130,13 @@ class Usage(ProgramTest):
         everything = self.succeed("help")
         for command in COMMANDS:
             self.assertIn(f"\n  {command} ", everything.out)
-        self.assertEqual(self.succeed("--help").out, everything.out)
-        self.assertEqual(self.succeed("-h").out, everything.out)
         self.assertIn("--axis", self.succeed("help", "sweep").out)
+
+    def test_the_first_help_tells_one_story_within_40_lines(self):
+        first = self.succeed("--help", COLUMNS="80").out
+        self.assertLessEqual(len(first.splitlines()), 40)
+        self.assertRegex(first, r"(?s)flatline init.*flatline sweep.*flatline tune.*flatline check.*flatline help")
+        self.assertEqual(self.succeed("-h", COLUMNS="80").out, first)
 
     def test_the_help_of_a_large_command_fits_one_screen_and_all_shows_the_rest(self):
         for command in ("tune", "check"):

@@ -73,7 +73,7 @@ class Costs(Deciding):
         self.assertRegex(answer["said"], r"The cluster loses 0\.\d+ % of its time, in place of 1\.4 %")
         self.assertEqual((answer["prefer"], answer["costs"]["per"], answer["code"]), ("costs", "cluster", 0))
         self.assertIn("to needless restarts", (answer["folder"] / "lost_time.svg").read_text())
-        self.assertIn("(lost_time.svg)", (answer["folder"] / "summary.md").read_text())
+        self.assertIn("`lost_time.svg`", (answer["folder"] / "summary.md").read_text())
 
     def test_each_independent_hang_is_a_restart(self):
         answer = self.weigh(job(HANGS), *OF_CLUSTER)

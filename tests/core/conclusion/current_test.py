@@ -126,7 +126,7 @@ class Summary(Answer):
                      "Current: timeout 3 s.", "That misses your limits.",
                      "false alarms of one node a week", "a pause of", "flatline sweep s.json --summary", "&lt;b>\\*db"):
             self.assertIn(part, note)
-        self.assertTrue((self.folder / "r" / re.search(r"!\[.*\]\((.*)\)", note)[1]).is_file())
+        self.assertTrue((self.folder / "r" / re.search(r"`(\S+)` is the chart", note)[1]).is_file())
         self.assertLess(len(note.split()), 350)
         self.succeed("report", "r", "--no-margins", "--within", "7s")
         for name in "summary.md", "report.html":

@@ -11,6 +11,18 @@ TEST_CASE("Markdown keeps the bytes of text that is no markup") {
     CHECK(flatline::report::markdown_paragraph(text) == text);
 }
 
+TEST_CASE("What GitHub would link becomes code") {
+  using flatline::report::markdown_words;
+  CHECK(markdown_words("for @org/team, see #12 and GH-3.") ==
+        "for `@org/team`, see `#12` and `GH-3`.");
+  CHECK(markdown_words(":tada: www.example.org, https://example.org/a.") ==
+        "`:tada:` `www.example.org`, `https://example.org/a`.");
+  CHECK(markdown_words("@a@b`c`") == "`@a`&#8203;`@b`&#8203;`c`");
+  CHECK(markdown_words("zone ##") == "zone \\##");
+  for (const std::string text : {"at 12:30:45 @ home", "C# is: fine", "`@a`"})
+    CHECK(markdown_words(text) == text);
+}
+
 TEST_CASE("Markdown escapes markup") {
   using flatline::report::markdown_paragraph;
   CHECK(markdown_paragraph("a <b>&lt; ![x](y) _a_ ~~b~~") ==

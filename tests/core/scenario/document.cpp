@@ -53,7 +53,7 @@ TEST_CASE("a file that is no JSON is refused with line and reason") {
       {"{\n\"a\": NaN}", 2, "/a", "NaN is not allowed"},
       {"{\"a\": -Infinity}", 1, "/a", "-Infinity is not allowed"},
       {"{\"a\": 3s}", 1, "/a", "3s stands without quotes"},
-      {"{\"a\": yes}", 1, "/a", "unexpected \"yes\""},
+      {"{\"a\": yes}", 1, "/a", "yes is not JSON"},
       {"{\"a\": 1e999}", 1, "/a", "1e999 is too large"},
       {"{\n\"a\":\n12345678901234567890123\n}", 3, "/a", "12345678901234567890123 is too large"},
       {"{\"a\": 1}\n x", 2, "", "after the end"},

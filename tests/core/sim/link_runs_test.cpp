@@ -40,10 +40,7 @@ std::vector<KindOfLink> kinds_of_links() {
           {"overtaking", [](Rule& link) { link.delay = exponential(ms(40)); }},
           {"correlated", [](Rule& link) { link.correlation_time = s(2); }},
           {"recorded", record_stalls},
-          {"queue",
-           [](Rule& link) {
-             link.queue = world::Queue{125'000, 9000, .6, 1500, ""};
-           }},
+          {"queue", [](Rule& link) { link.queue = world::Queue{125'000, 9000, .6, 1500, ""}; }},
           {"tcp", [](Rule& link) { link.transport = world::Transport::tcp; }},
           {"tcp that gives up", [](Rule& link) {
              link.transport = world::Transport::tcp;

@@ -69,7 +69,7 @@ class HiddenFailures(ProgramTest):
             self.assertEqual((row["never_trusted_nodes"], row["targets"]), (4, "missed"))
         code, text = self.summary({**FAR, "sweep": {"timeout": ["250ms", "500ms"]}}, "--within", "10s", "--no-margins")
         self.assertEqual(code, 0)
-        self.assertRegex(text, "^Recommended: check every 2 s, wait 500 ms.* the nodes of far are never trusted")
+        self.assertRegex(text, "^Recommended: check every 2 s, wait 500 ms.* the nodes of group far are never trusted")
 
     def test_a_sample_counts_the_nodes_that_it_stands_for(self):
         fleet = {**FAR, "nodes": {"near": 1000, "far": 300, "lb": 1}, "sample_nodes": 10}

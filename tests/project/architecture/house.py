@@ -77,7 +77,7 @@ LONGEST_LINE = 120
 
 # First part of a third party's include, and the CMake target that a room must name to use it.
 THIRD_PARTIES = {"boost": "Boost::headers", "Eigen": "Eigen3::Eigen", "nlohmann": "nlohmann_json::nlohmann_json",
-                 "fmt": "fmt::fmt-header-only", "zlib.h": "ZLIB::ZLIB", "yaml.h": "yaml::yaml",
+                 "zlib.h": "ZLIB::ZLIB", "yaml.h": "yaml::yaml",
                  "rapidjson": "rapidjson::rapidjson", "utf8proc.h": "utf8proc::utf8proc"}
 
 # What only src/cli may say: it is the only room that knows the terminal and the process.
@@ -133,7 +133,7 @@ CODE = {".hpp", ".h", ".cpp"}
 TOKENS = re.compile(
     r'//[^\n]*|/\*.*?\*/|R"(?P<mark>[^(\s]*)\(.*?\)(?P=mark)"|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', re.DOTALL)
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*([<"])([^>"\n]+)[>"]', re.MULTILINE)
-THIRD_PARTY_NAMES = {"${json}": THIRD_PARTIES["nlohmann"], "${fmt}": THIRD_PARTIES["fmt"]}
+THIRD_PARTY_NAMES = {"${json}": THIRD_PARTIES["nlohmann"]}
 ROOM_CALL = re.compile(r"^\s*flatline_module\(([^)]*)\)", re.MULTILINE)
 
 

@@ -136,7 +136,7 @@ class Install(unittest.TestCase):
         for path in files:
             text = re.sub(r"#[^\n]*", "", path.read_text())
             for leak in ("-Werror", "-Wall", "-ffp-contract", "-fsanitize", "flatline_build_flags", "Boost::",
-                         "Eigen3::", "nlohmann", "fmt::", str(BUILD)):
+                         "Eigen3::", "nlohmann", str(BUILD)):
                 self.assertNotIn(leak, text, path.name)
             self.assertEqual(re.findall(r"INTERFACE_COMPILE_(?:OPTIONS|DEFINITIONS)", text), [], path.name)
 

@@ -95,7 +95,7 @@ class EmptyRoot(unittest.TestCase):
 
     def test_it_has_the_licences_of_its_libraries(self):
         said = self.inside("version", "--licences")
-        for library in ("Boost", "Eigen", "fmt", "nlohmann/json", "GNU C Library", "libstdc++", "libyaml", "zlib",
+        for library in ("Boost", "Eigen", "nlohmann/json", "GNU C Library", "libstdc++", "libyaml", "zlib",
                         "RapidJSON", "utf8proc"):
             self.assertIn(f"\n  {library}", said)
         terms = Path("/usr/share/doc/libyaml-dev/copyright")

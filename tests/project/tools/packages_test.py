@@ -46,6 +46,13 @@ class WithoutRoot(ProgramTest):
             self.assertEqual((code, calls), (1, []), versions)
             self.assertIn("needs GCC 16 and CMake 4.4", said)
 
+    def test_a_second_gcc_needs_no_conda(self):
+        self.build_tools(gcc="15.2.0")
+        for name in "g++-16", "gcc-16":
+            self.mock(name, "echo 16.1.0")
+        self.assertEqual(self.prepare(), (0, "[]\n", []))
+        self.assertEqual((self.folder / "build/second-gcc/g++").resolve(), (self.folder / "bin/g++-16").resolve())
+
     def test_conda_brings_a_newer_compiler_once(self):
         self.build_tools(gcc="12")
         self.mock("conda", 'echo "$*" >>"$HOME/calls"; mkdir -p "$5/lib/gcc/a/16"; echo >"$5/lib/gcc/a/16/specs"')

@@ -1,8 +1,7 @@
 // The sentences that close an answer of `tune`: what the rates rest on, and what to do next.
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/months.hpp"
 #include "base/rates.hpp"
@@ -70,7 +69,7 @@ void AdviceWriter::close_on_count() {
   }
   const bool has_lengths = advice_.seen && !advice_.seen->lengths.empty();
   say(out_.closing,
-      fmt::format(
+      std::format(
           "{}, so the estimates {}.",
           advice_.record ? "The log has no lengths of alarms" : "Only the current row is counted",
           has_lengths ? "rest on the lengths that you gave" : "assume how long your faults last"),
@@ -89,12 +88,12 @@ void AdviceWriter::close_on_recording() {
   // The lead has compared a chosen setting with the longest silence.
   if (const auto longest = advice_.record->longest_silence(); longest && !advice_.chosen)
     say(out_.closing,
-        fmt::format("In {}, the {}.", watched_text(), longest_text(advice_, *longest)), Need::much);
+        std::format("In {}, the {}.", watched_text(), longest_text(advice_, *longest)), Need::much);
   if (is_refuted && !advice_.outage_offer)
     say(out_.closing, "Allow more time, or fix the cause of the silences.", Need::much);
   if (advice_.kept_silence) {
     say(out_.closing,
-        fmt::format("The record alone would allow a shorter wait, but it cannot rule out {} ({}).",
+        std::format("The record alone would allow a shorter wait, but it cannot rule out {} ({}).",
                     advice_.kept_silence->what,
                     round_time(advice_.kept_silence->length.seconds())));
   } else if (advice_.record->kind() == trace::Kind::pauses) {
@@ -120,13 +119,13 @@ void AdviceWriter::close_on_alarms() {
   };
   if (!extent.is_said && !extent.is_of_leader && std::ranges::any_of(advice_.targets, is_per_node))
     say(out_.closing,
-        extent.knows_nodes ? fmt::format("The log names {}. If you have more, add  --on N",
+        extent.knows_nodes ? std::format("The log names {}. If you have more, add  --on N",
                                          so_many(extent.nodes, "node"))
                            : "The log names only sessions, so one node is assumed. Add  --on N",
         advice_.standing == Verdict::met ? Need::some : Need::always);
   if (!advice_.is_today_told)
     say(out_.closing,
-        fmt::format("If the logged nodes did not have the default, add  --now {}=VALUE",
+        std::format("If the logged nodes did not have the default, add  --now {}=VALUE",
                     advice_.dial));
   const trace::AlarmLog& log = advice_.record->observed().alarms();
   if (!log.alarms.empty() && log.alarms.front().at_ns == log.from_ns &&
@@ -150,12 +149,12 @@ void AdviceWriter::close_on_length(double node_months, double nodes) {
   if (advice_.standing == Verdict::missed) return;
   if (const auto wanted_s = wanted_record_s(advice_)) {
     say(out_.closing,
-        fmt::format("To prove your limit, watch {} without a false alarm.",
+        std::format("To prove your limit, watch {} without a false alarm.",
                     report::watched_for(nodes, *wanted_s / nodes)),
         Need::much);
   } else if (seconds < kFewWeeks) {
     say(out_.closing,
-        fmt::format("The record covers only {}, {}.", long_time(seconds),
+        std::format("The record covers only {}, {}.", long_time(seconds),
                     seconds < 2 * kDay ? "which promises nothing for a month"
                                        : "and may have missed a bad week"),
         Need::much);
@@ -166,18 +165,18 @@ void AdviceWriter::close_on_question() {
   constexpr std::size_t kMany = 10;
   // Most people count for the whole cluster.
   if (advice_.seen && !advice_.seen->count.says_whose && advice_.nodes > 1)
-    say(out_.closing, fmt::format("Your count is read as that of each node. For all {} together: "
+    say(out_.closing, std::format("Your count is read as that of each node. For all {} together: "
                                   " --seen \"{} per cluster\"",
                                   advice_.nodes, advice_.seen->text));
   const scenario::Target* rate = first_rate_limit(advice_);
   if (rate != nullptr && !rate->says_whose && advice_.nodes >= kMany && !advice_.record)
     say(out_.closing,
-        fmt::format("The limit is that of each node. For all {}, add \"per cluster\" to it.",
+        std::format("The limit is that of each node. For all {}, add \"per cluster\" to it.",
                     advice_.nodes),
         Need::some);
   if (advice_.ends_list && system_ == nullptr)
     say(out_.closing,
-        fmt::format("No longer {0} is listed. To try others:  --axis {0}=A,B", advice_.dial),
+        std::format("No longer {0} is listed. To try others:  --axis {0}=A,B", advice_.dial),
         Need::some);
   if (advice_.dial.empty() && advice_.candidates.size() == 1)
     say(out_.closing,

@@ -1,9 +1,8 @@
 // The sentences that hold a setting against the silences of a record.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/months.hpp"
 #include "base/portable.hpp"
@@ -67,7 +66,7 @@ std::string comparison_with_named(const Advice& advice) {
     if (silence.name.empty() || silence.is_cut) continue;
     const JudgedFigure& judged = one.targets[advice.targets.size() + s];
     const std::string named =
-        fmt::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
+        std::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
     is_mentioned = is_mentioned && usual.find(named) != std::string::npos;
     if (silence.is_of_timers && !judged.found.mean) continue;  // A caution says why it is no pause.
     (judged.standing == Verdict::met ? met : missed).push_back(named);
@@ -83,7 +82,7 @@ std::string comparison_with_named(const Advice& advice) {
 }  // namespace
 
 std::string longest_text(const Advice& advice, Duration longest) {
-  return fmt::format("longest {} was {}", has_only_pauses(advice) ? "pause" : "silence",
+  return std::format("longest {} was {}", has_only_pauses(advice) ? "pause" : "silence",
                      silence_text(longest.seconds()));
 }
 
@@ -102,7 +101,7 @@ std::string comparison_with_silences(const Advice& advice) {
                             : is_counted            ? is_hardly_any(one.count->least)
                                                     : longest.seconds() <= outlasted_s(one);
   const bool is_close = is_counted && one.count->least < 1;
-  return fmt::format("{}, and this setting {}.", opening,
+  return std::format("{}, and this setting {}.", opening,
                      is_outlasted ? "outlasts it"
                      : is_close   ? "does not always outlast it"
                                   : "does not outlast it");
@@ -114,10 +113,10 @@ std::string outage_step(const Advice& advice) {
   const std::string next = outages.next ? round_time(outages.next->length().seconds()) : "";
   std::string out = outages.step();
   if (outages.are_like_others)
-    return out + fmt::format(" But the next is {}, so this may be ordinary lateness.", next);
+    return out + std::format(" But the next is {}, so this may be ordinary lateness.", next);
   if (offer.candidate) {
     const Candidate* base = advice.base ? &advice.candidates[*advice.base] : nullptr;
-    out += fmt::format(" Then {} makes {}.", name_of(advice.candidates[*offer.candidate], base),
+    out += std::format(" Then {} makes {}.", name_of(advice.candidates[*offer.candidate], base),
                        is_hardly_any(offer.false_alarms)
                            ? "no false alarm here"
                            : false_alarms_text(std::max(1LL, std::llround(offer.false_alarms))));
@@ -125,9 +124,9 @@ std::string outage_step(const Advice& advice) {
              advice.choice().detector == "fixed_timeout") {
     const double enough_s = std::floor(outages.next->length().seconds()) + 1;
     out +=
-        fmt::format(" Then timeout {} makes no false alarm here.", format_with_seconds(enough_s));
+        std::format(" Then timeout {} makes no false alarm here.", format_with_seconds(enough_s));
   } else if (outages.next) {
-    out += fmt::format(" The longest is then {} ({}).", next, outages.next->name());
+    out += std::format(" The longest is then {} ({}).", next, outages.next->name());
   }
   return out;
 }
@@ -153,7 +152,7 @@ std::string AdviceWriter::margin_sentence(const Candidate& one) const {
   const auto first = std::ranges::find_if(advice_.candidates, is_calm);
   if (first == advice_.candidates.end() || !(first->detection_mean.mean < one.detection_mean.mean))
     return "";
-  return fmt::format(
+  return std::format(
       "With {} there is none either. The rest is a margin for longer silences: it lowers a "
       "cautious estimate from {} to {} {}.",
       name_of(*first, &one), rates_.number(*first->estimate), rates_.number(*one.estimate),
@@ -181,7 +180,7 @@ std::string AdviceWriter::assumed_need(const Candidate& one) const {
   const double shorter = *needed_s / outlasted_s(one);
   // The setting would do by this assumption, but the cautious estimate beside it says otherwise.
   if (shorter <= 1) return "";
-  return fmt::format(
+  return std::format(
       "Assumed, not measured: if longer silences get rarer at the pace of this record, your limit "
       "needs {} about {}, or silences that are {} times shorter.",
       is_timeout ? "a timeout of" : "a setting that outlasts silences of", silence_text(*needed_s),

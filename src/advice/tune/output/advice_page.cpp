@@ -1,15 +1,14 @@
 // The answer of `tune` as a screen and a page: what to set, what else could be set and at what
 // price, what makes the false alarms that remain, what would break it, and how sure all of that is.
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
+#include <format>
 #include <numeric>
 
 #include "base/months.hpp"
 #include "base/rates.hpp"
 #include "base/units.hpp"
+#include "base/words.hpp"
 #include "build_info.hpp"
 #include "product_study/chain.hpp"
 #include "report/text/cost_words.hpp"
@@ -94,7 +93,7 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
       parts.push_back(varied.size() == 1
                           ? one->values[v].full
                           : name_for_label(one->values[v].name) + " " + one->values[v].brief);
-    const std::string name = fmt::format("{}", fmt::join(parts, ", "));
+    const std::string name = joined_by(parts, ", ");
     const std::string whose = one->is_now               ? ", current"
                               : one->default_of.empty() ? ""
                                                         : ", " + one->default_of;
@@ -157,7 +156,7 @@ std::string main_cause(const Candidate& one) {
   if (all == 0) return "";
   const auto most = static_cast<std::size_t>(
       std::distance(one.by_cause.begin(), std::ranges::max_element(one.by_cause)));
-  return fmt::format("The main cause of the false alarms with {}: {} ({}).", name_of(one),
+  return std::format("The main cause of the false alarms with {}: {} ({}).", name_of(one),
                      report::cause_in_words(qos::name_of(static_cast<qos::Cause>(most))),
                      readable_percent(static_cast<double>(one.by_cause.at(most)) / all));
 }
@@ -171,7 +170,7 @@ std::string variant_sentence(const Advice& advice, const Variant& variant) {
                        variant.monthly.hi > std::max(most, 2 * variant.monthly.mean.value_or(0));
   const results::Consequence& done = results::consequence_of(advice.protocol, advice.state);
   const std::string time = time_text(advice, variant.detection_p99.mean);
-  return fmt::format(
+  return std::format(
       "If {}: {}, and {}s come {}.{}", variant.what, done.clause("99 % of crashes", time),
       done.alarm, rates.phrase(variant.monthly),
       is_open ? " The simulation proves only at most " + rates.bound(*variant.monthly.hi) + "."
@@ -197,7 +196,7 @@ void add_decision_record(const Advice& advice, report::ChartPage& page) {
   const auto describe = [&](const char* role, const Candidate& one, const Candidate* other) {
     const std::string alarms =
         one.count ? count_text(one.count->expected) + " in the record" : rates.phrase(one.monthly);
-    return fmt::format("{}: {}. It {}. False alarms: {}.", role, name_of(one, other),
+    return std::format("{}: {}. It {}. False alarms: {}.", role, name_of(one, other),
                        facts_of(advice, one),
                        one.count && one.count->may_be_more ? "not known" : alarms);
   };
@@ -212,9 +211,9 @@ void add_decision_record(const Advice& advice, report::ChartPage& page) {
   if (advice.costs)
     targets.push_back("the least lost time, if " + report::costs_said(*advice.costs));
   const std::string asked =
-      fmt::format("{}, with {}. {}", advice.title, page.facts.front(),
+      std::format("{}, with {}. {}", advice.title, page.facts.front(),
                   targets.empty() ? "No target was given."
-                                  : fmt::format("Targets: {}.", fmt::join(targets, "; ")));
+                                  : std::format("Targets: {}.", joined_by(targets, "; ")));
   if (advice.is_on_page) {
     page.facts.clear();
     if (!change.empty())
@@ -270,7 +269,7 @@ report::TextSection certainty(const Advice& advice) {
     out.paragraphs.emplace_back(
         "\"At most\" is the upper end of a 95 % interval. Alarms that come together widen it.");
   if (advice.chosen && advice.choice().estimate)
-    out.paragraphs.push_back(fmt::format(
+    out.paragraphs.push_back(std::format(
         "Estimated from the longest silences, false alarms come no more often than {} {}.",
         RateWords(advice).number(*advice.choice().estimate), RateWords(advice).unit()));
   std::erase(out.paragraphs, "");
@@ -288,14 +287,14 @@ std::vector<std::string> asked_for(const Advice& advice) {
       out.push_back(target.text);
     } else if (target.is_rate()) {
       out.push_back(
-          fmt::format("{} limited to {} {}", rates.alarms(), rates.limit(), rates.unit()));
+          std::format("{} limited to {} {}", rates.alarms(), rates.limit(), rates.unit()));
     } else {
       out.push_back("must detect 99 % of crashes within " + format_with_seconds(target.most));
     }
   }
   for (const systems::Silence& silence : advice.survives)
     out.push_back(
-        fmt::format("must survive {} ({})", silence.what, round_time(silence.length.seconds())));
+        std::format("must survive {} ({})", silence.what, round_time(silence.length.seconds())));
   return out;
 }
 

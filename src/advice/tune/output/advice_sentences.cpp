@@ -1,9 +1,8 @@
 // The sentences above the table of `tune`: the headline, the times and the false alarms.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/months.hpp"
 #include "base/rates.hpp"
@@ -49,7 +48,7 @@ Sentences AdviceWriter::write() {
   for (const std::string& doubt : doubts)
     say(out_.closing, doubt, all_fit || out_.closing.empty() ? Need::always : Need::much);
   if (!all_fit)
-    say(out_.closing, fmt::format("There are {} doubts in all; --why shows each.", doubts.size()));
+    say(out_.closing, std::format("There are {} doubts in all; --why shows each.", doubts.size()));
   for (const std::string& aside : advice_.origin.left_aside)
     say(out_.closing, aside, advice_.outage_offer ? Need::much : Need::always);
   for (const systems::Conflict& conflict : advice_.conflicts)
@@ -73,9 +72,9 @@ void AdviceWriter::lead_with_range() {
                     last = time_text(advice_, slow.detection_p99.mean);
   if (advice_.candidates.size() == 1)
     return say(out_.lead,
-               fmt::format("As it is, {} {}.", name_of(quick), facts_of(advice_, quick)));
+               std::format("As it is, {} {}.", name_of(quick), facts_of(advice_, quick)));
   say(out_.lead,
-      fmt::format(
+      std::format(
           "{} {}.", advice_.axis.empty() ? "These settings" : "These values of " + advice_.axis,
           results::consequence_of(advice_.protocol, advice_.state)
               .within("99 % of crashes", first == last ? first : first + " to " + last, true)));
@@ -95,7 +94,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   const bool follows_other =
       follows_base || !advice_.on_costs.empty() || (!one.tripped_by.empty() && is_swept);
   std::string facts =
-      fmt::format("{} {}.", follows_other ? "With " + name_of(one, base_) + ", it" : "It",
+      std::format("{} {}.", follows_other ? "With " + name_of(one, base_) + ", it" : "It",
                   facts_of(advice_, one));
   if (const std::string more = comparison_with_silences(advice_); !more.empty())
     facts += " " + more;
@@ -128,7 +127,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   say(out_.lead, needed);
   if (one.time_lost_s && advice_.on_costs.empty())
     say(out_.lead,
-        fmt::format("False alarms and undetected crashes then cost each node {} {} a month.",
+        std::format("False alarms and undetected crashes then cost each node {} {} a month.",
                     advice_.basis == Basis::recording ? "at most" : "about",
                     round_time(*one.time_lost_s)),
         Need::some);
@@ -138,14 +137,14 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
     say(out_.lead, other_settings_sentence(advice_), Need::much);
   if (advice_.standing != Verdict::met && base_ != nullptr && base_->is_now &&
       base_->monthly.mean < one.monthly.mean && is_too_slow(advice_, *base_))
-    say(out_.lead, fmt::format("The current {} makes fewer false alarms, but it is too slow.",
+    say(out_.lead, std::format("The current {} makes fewer false alarms, but it is too slow.",
                                name_of(*base_, &one)));
   if (advice_.given_up_silence) say(out_.lead, given_up_sentence(*advice_.given_up_silence));
   constexpr double kNotablySlower = 2;
   if (base_ != nullptr && base_->detection_p99.mean > 0 &&
       one.detection_p99.mean > kNotablySlower * *base_->detection_p99.mean)
     say(out_.lead,
-        fmt::format("The price: a crash goes undetected {} times as long as {}.",
+        std::format("The price: a crash goes undetected {} times as long as {}.",
                     report::rounded(*one.detection_p99.mean / *base_->detection_p99.mean),
                     base_->is_now               ? "with the current setting"
                     : base_->default_of.empty() ? "with your setting"
@@ -161,35 +160,35 @@ std::string AdviceWriter::headline_for_axis(const Candidate& one, const std::str
   const std::string why =
       !is_quiet || is_low(one)
           ? "makes the fewest false alarms"
-          : fmt::format(
+          : std::format(
                 "is the quickest that {}makes less than one false alarm a month{}",
                 std::ranges::any_of(advice_.candidates, is_low) ? "makers ship and that " : "",
-                one.machines() ? fmt::format(" on {} machines", name_of(*one.machines())) : "");
-  return fmt::format("Of these values, {} {}.{}", name, why,
+                one.machines() ? std::format(" on {} machines", name_of(*one.machines())) : "");
+  return std::format("Of these values, {} {}.{}", name, why,
                      is_unshipped(advice_, one) ? " It is " + beyond_text(*one.system) + "." : "");
 }
 
 std::string AdviceWriter::headline_for_offer(const Candidate& one) const {
   if (leading_causes() > 0)
-    return fmt::format(
+    return std::format(
         "Apart from these silences, {} is the quickest with the fewest false alarms.",
         name_of(one));
   if (is_hardly_any(one.count->expected))
-    return fmt::format("Of these settings, {} is the quickest without a false alarm.",
+    return std::format("Of these settings, {} is the quickest without a false alarm.",
                        name_of(one));
-  return fmt::format("All these settings make false alarms; {} makes the fewest.", name_of(one));
+  return std::format("All these settings make false alarms; {} makes the fewest.", name_of(one));
 }
 
 // The search has found nothing better than a broken setting, which is still no advice to keep it.
 std::string AdviceWriter::headline_for_broken(const Candidate& one, const std::string& name) const {
   const bool is_missed = advice_.standing == Verdict::missed;
   if (target_count() > 0)
-    return fmt::format("As it is, {} {} {}.{}", name,
+    return std::format("As it is, {} {} {}.{}", name,
                        advice_.standing == Verdict::met ? "meets" : "may meet", your_targets(),
                        caveat(one));
-  if (advice_.costs) return fmt::format("As it is, {} loses the least time.", name);
-  if (one.count && !is_missed) return fmt::format("As it is, {} is broken.{}", name, caveat(one));
-  return fmt::format("As it is, {} is broken, and no longer wait that was tried fixes it.", name);
+  if (advice_.costs) return std::format("As it is, {} loses the least time.", name);
+  if (one.count && !is_missed) return std::format("As it is, {} is broken.{}", name, caveat(one));
+  return std::format("As it is, {} is broken, and no longer wait that was tried fixes it.", name);
 }
 
 std::string AdviceWriter::headline(const Candidate& one) const {
@@ -199,7 +198,7 @@ std::string AdviceWriter::headline(const Candidate& one) const {
                        : advice_.standing == Verdict::missed ? "misses"
                                                              : "may meet";
     return target_count() == 0 ? system_->fixed()
-                               : fmt::format("As it is, {} {} {}. {}", name, does, your_targets(),
+                               : std::format("As it is, {} {} {}. {}", name, does, your_targets(),
                                              system_->fixed());
   }
   // `sweep` knows no --now, so its headline cannot say whether to keep or to change a setting.
@@ -212,12 +211,12 @@ std::string AdviceWriter::headline(const Candidate& one) const {
       advice_.keeps()) {
     std::string order = order_of(advice_);
     order[0] = small_letter(order[0]);
-    return fmt::format("Until you know the cause, {}.{}", order,
+    return std::format("Until you know the cause, {}.{}", order,
                        one.standing == Verdict::missed && target_count() > 0
-                           ? fmt::format(" It misses {}.", your_targets())
+                           ? std::format(" It misses {}.", your_targets())
                            : "");
   }
-  if (one.defect == Defect::no_trust) return fmt::format("As it is, {} cannot work.", name);
+  if (one.defect == Defect::no_trust) return std::format("As it is, {} cannot work.", name);
   const bool is_missed = advice_.standing == Verdict::missed && target_count() > 0;
   if (advice_.form != Advice::Form::choices && advice_.keeps() && one.is_broken() && !is_missed)
     return headline_for_broken(one, name);
@@ -229,34 +228,34 @@ std::string AdviceWriter::headline(const Candidate& one) const {
     };
     if (!one.tripped_by.empty() && one.standing == Verdict::missed &&
         std::ranges::all_of(one.targets, holds))
-      return fmt::format(
+      return std::format(
           "No setting meets {0}, because of {1}. Apart from {1}, the best is {2}{3}.",
           your_targets(), one.tripped_by, name, beyond);
     if (one.is_broken() && one.standing != Verdict::missed)
-      return fmt::format("No usable setting meets {}. The nearest is {}{}.", your_targets(), name,
+      return std::format("No usable setting meets {}. The nearest is {}{}.", your_targets(), name,
                          beyond);
     if (advice_.candidates.size() == 1)
-      return fmt::format("As it is, {} misses {}.", name, your_targets());
+      return std::format("As it is, {} misses {}.", name, your_targets());
     const std::string none =
         advice_.asked.empty() && !advice_.ends_list ? "No setting" : "None of these settings";
-    return fmt::format("{} meets {}. The nearest is {}{}.", none,
+    return std::format("{} meets {}. The nearest is {}{}.", none,
                        target_count() == 1 ? "your target" : "all your targets", name, beyond);
   }
   if (advice_.form == Advice::Form::choices && advice_.asked.size() == 1)
-    return fmt::format("You asked about {}.", name);
+    return std::format("You asked about {}.", name);
   if (advice_.form == Advice::Form::choices) return headline_for_axis(one, name);
   if (!beyond.empty() && !advice_.keeps() && advice_.basis == Basis::assumed &&
       advice_.standing == Verdict::undecided)
-    return fmt::format("No setting is proved to meet {}. The nearest is {}{}.", your_targets(),
+    return std::format("No setting is proved to meet {}. The nearest is {}{}.", your_targets(),
                        name, beyond);
   if (!beyond.empty() && !advice_.keeps())
-    return fmt::format(
+    return std::format(
         "{} would need {}{}. Measure before you go there.",
         target_count() > 0 || advice_.costs ? report::capital(your_targets()) : "You", name,
         beyond);
   if (advice_.basis == Basis::recording && advice_.standing != Verdict::met &&
       is_above_limit(one.estimate))
-    return fmt::format(
+    return std::format(
         "No setting is likely to meet your limit. The nearest is {}, which may not be enough.",
         name);
   return order_of(advice_) + beyond + "." + range_warning(one) + caveat(one);
@@ -270,7 +269,7 @@ std::string AdviceWriter::range_warning(const Candidate& one) const {
   if (!is_far_out(*one.system) &&
       (shipping != Shipping::below || rises || one.system->shipped()->values.size() < 2))
     return "";
-  return fmt::format(" This is {}.", beyond_text(*one.system));
+  return std::format(" This is {}.", beyond_text(*one.system));
 }
 
 // Says why the choice is not proved, or why the setting should stay as it is.
@@ -287,12 +286,12 @@ std::string AdviceWriter::caveat(const Candidate& one) const {
   }
   if (advice_.standing == Verdict::met && !advice_.keeps() && base_ != nullptr &&
       is_unshipped(advice_, *base_))
-    return fmt::format(" {} is {}.",
+    return std::format(" {} is {}.",
                        report::capital(base_->is_now ? "the current value" : "your value"),
                        beyond_text(*base_->system));
   if (advice_.standing == Verdict::met) return "";
   if (target_count() > 0 && one.standing == Verdict::met && one.system && fails_check(*one.system))
-    return fmt::format(" That meets {} as simulated, but check would not pass it; see below.",
+    return std::format(" That meets {} as simulated, but check would not pass it; see below.",
                        your_targets());
   if (!advice_.origin.doubts.empty() && advice_.standing == Verdict::undecided &&
       (one.count ? holds_as_read(one) : true))
@@ -304,7 +303,7 @@ std::string AdviceWriter::caveat(const Candidate& one) const {
         return " That is probably quick enough, but too few crashes could be simulated to prove "
                "it.";
       if (one.monthly.hi > 2 * one.monthly.mean.value_or(0))
-        return fmt::format(
+        return std::format(
             " That is probably enough, but for the network the simulation proves only at most {} "
             "{}.",
             rates_.bound(*one.monthly.hi), rates_.unit());
@@ -356,13 +355,13 @@ void AdviceWriter::say_other_times(const Candidate& one) {
         target.measure == "detection_time_p99_s" &&
         (target.state.empty() || (system_ != nullptr && target.state == system_->dial().state));
     if (!target.is_rate() && !is_usual)
-      say(out_.lead, fmt::format("For \"{}\", it takes {}.", target.text,
+      say(out_.lead, std::format("For \"{}\", it takes {}.", target.text,
                                  time_text(advice_, one.targets[t].found.mean)));
   }
   for (std::size_t s = 0; s < advice_.survives.size(); ++s) {
     if (advice_.survives[s].is_cut)
       say(out_.lead,
-          fmt::format("It survives a cut of the network of {}; {} takes {}.",
+          std::format("It survives a cut of the network of {}; {} takes {}.",
                       survives_text(one.targets[advice_.targets.size() + s].found.mean),
                       advice_.survives[s].what, round_time(advice_.survives[s].length.seconds())));
   }
@@ -373,13 +372,13 @@ std::string AdviceWriter::watched_text() const {
   if (advice_.basis == Basis::recording && !advice_.origin.known.empty())
     return advice_.origin.known;
   return long_time(extent.seconds) +
-         (extent.nodes > 1 && extent.knows_nodes ? fmt::format(" on {} nodes", extent.nodes) : "");
+         (extent.nodes > 1 && extent.knows_nodes ? std::format(" on {} nodes", extent.nodes) : "");
 }
 
 // "The log has 20 changes of the leader in 19 hours"
 std::string AdviceWriter::logged_text() const {
   const bool is_of_leader = advice_.record->observed().alarms().leader_changes.has_value();
-  return fmt::format("The log has {}{} in {}",
+  return std::format("The log has {}{} in {}",
                      so_many(std::llround(base_->count->most), is_of_leader ? "change" : "alarm"),
                      is_of_leader ? " of the leader" : "", watched_text());
 }
@@ -393,15 +392,15 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
       return limit.empty() &&
                      machines.value_or(systems::Machines::usual) == systems::Machines::usual
                  ? ""
-                 : fmt::format("{}, on {}: {}{}.", report::capital(rates_.alarms()),
+                 : std::format("{}, on {}: {}{}.", report::capital(rates_.alarms()),
                                machines ? std::string(name_of(*machines)) + " machines"
                                         : "the assumed pauses",
                                assumed_phrase(advice_, one, one.monthly.mean.value_or(0)), limit);
     }
     case Basis::scenario:
-      return fmt::format("{}: {}{}.", report::capital(rates_.alarms()), rate, limit);
+      return std::format("{}: {}{}.", report::capital(rates_.alarms()), rate, limit);
     case Basis::count:
-      return fmt::format("{} {} {}{}{}.", advice_.record ? logged_text() + ", or" : "You count",
+      return std::format("{} {} {}{}{}.", advice_.record ? logged_text() + ", or" : "You count",
                          rates_.counted(*base_->monthly.mean), rates_.unit(),
                          advice_.keeps() || !one.monthly.mean
                              ? ""
@@ -409,7 +408,7 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
                          limit);
     case Basis::recording:
       // In a short record, a small part of an alarm is a rate that matters.
-      return fmt::format("False alarms in {}: {}. That is {}{}.", watched_text(),
+      return std::format("False alarms in {}: {}. That is {}{}.", watched_text(),
                          is_hardly_any(one.count->expected) && one.monthly.mean > 0
                              ? report::rounded(one.count->expected) + " on average"
                              : count_text(one.count->expected),
@@ -418,16 +417,16 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
       break;
   }
   const std::string had =
-      fmt::format("{} had {} in {}", advice_.is_today_told ? "You" : "With the default you",
+      std::format("{} had {} in {}", advice_.is_today_told ? "You" : "With the default you",
                   false_alarms_text(std::llround(base_->count->expected)), watched_text());
   const bool is_unsure =
       may_be_more(advice_.origin.doubts) || has_other_cause() || is_logged_cycle(advice_);
   const std::string left = advice_.keeps() || one.count->may_be_more
                                ? ""
-                               : fmt::format("; {}{} would remain", is_unsure ? "at best " : "",
+                               : std::format("; {}{} would remain", is_unsure ? "at best " : "",
                                              count_text(one.count->expected));
-  return fmt::format("{}{}.{}", had, left,
-                     limit.empty() ? "" : fmt::format(" That is {}{}.", rate, limit));
+  return std::format("{}{}.{}", had, left,
+                     limit.empty() ? "" : std::format(" That is {}{}.", rate, limit));
 }
 
 std::string AdviceWriter::other_end(const Candidate& other) const {
@@ -435,8 +434,8 @@ std::string AdviceWriter::other_end(const Candidate& other) const {
                          : advice_.seen            ? "is quiet enough if your count was a lucky one"
                                                    : "is quiet enough";
   if (advice_.survives.empty() && rates_.limit().empty())
-    suffices = fmt::format("has fewer {}, {}", rates_.alarms(), rates_.phrase(other.monthly));
-  return fmt::format("The slower {} {}, but it needs {} for a crash{}.",
+    suffices = std::format("has fewer {}, {}", rates_.alarms(), rates_.phrase(other.monthly));
+  return std::format("The slower {} {}, but it needs {} for a crash{}.",
                      name_of(other, &advice_.choice()), suffices,
                      time_text(advice_, other.detection_p99.mean),
                      is_unshipped(advice_, other) && !is_unshipped(advice_, advice_.choice())
@@ -448,13 +447,13 @@ std::string beyond_text(const systems::System& system) {
   const char* side = shipping_of(system) == Shipping::above ? "more" : "less";
   const std::string basis = system.shipped()->basis;
   if (basis == "default only")
-    return fmt::format("{} than makers ship (only the default, {})", side, shipped_text(system));
-  return fmt::format("{} than makers {} ({})", side, basis == "shipped" ? "ship" : "ship or advise",
+    return std::format("{} than makers ship (only the default, {})", side, shipped_text(system));
+  return std::format("{} than makers {} ({})", side, basis == "shipped" ? "ship" : "ship or advise",
                      shipped_text(system));
 }
 
 std::string given_up_sentence(const systems::Silence& silence) {
-  return fmt::format("What you give up: {} ({}) will make false alarms.", silence.what,
+  return std::format("What you give up: {} ({}) will make false alarms.", silence.what,
                      round_time(silence.length.seconds()));
 }
 

@@ -1,9 +1,7 @@
 // The table of settings that the answers of `tune` and `check` share.
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/months.hpp"
 #include "base/units.hpp"
@@ -52,8 +50,7 @@ void add_setting_columns(const Candidates& rows, report::PageTable& table) {
     table.columns.push_back(first[v].name.empty() ? "detector" : first[v].name);
   // Names that stand side by side need no common prefix.
   for (std::string& name : table.columns) name.erase(0, shown.size() > 1 ? name.rfind('.') + 1 : 0);
-  const std::string names =
-      are_alike ? fmt::format("{}", fmt::join(table.columns, " / ")) : "setting";
+  const std::string names = are_alike ? joined_by(table.columns, " / ") : "setting";
   const bool is_one = !are_alike || names.size() > kWidestNames;
   if (is_one) table.columns = {names};
   for (const Candidate* one : rows) {
@@ -63,7 +60,7 @@ void add_setting_columns(const Candidates& rows, report::PageTable& table) {
     for (const NamedValue& value : one->values) {
       if (!are_alike) cells.push_back(text_of_value(value, value.brief));
     }
-    if (is_one) cells = {fmt::format("{}", fmt::join(cells, are_alike ? " / " : ", "))};
+    if (is_one) cells = {joined_by(cells, are_alike ? " / " : ", ")};
     table.rows.push_back(std::move(cells));
   }
 }
@@ -81,12 +78,12 @@ void add_counted_columns(const Advice& advice, const Candidates& rows, report::P
   const AlarmExtent& extent = advice.record->extent();
   const bool has_many = extent.nodes > 1 && extent.knows_nodes && !extent.is_of_leader;
   const std::string counted =
-      fmt::format("in the {}{}", advice.basis == Basis::alarms ? "log" : "record",
+      std::format("in the {}{}", advice.basis == Basis::alarms ? "log" : "record",
                   has_many ? " of " + so_many(extent.nodes, "node") : "");
   const bool may_remain = has_regular_alarms(advice.record.get());
   add_column(rows, counted, table, [&](const Candidate& one) {
     if (may_remain && !one.count->may_be_more && one.count->most > one.count->expected)
-      return fmt::format("{:.0f} to {}", one.count->expected, count_text(one.count->most));
+      return std::format("{:.0f} to {}", one.count->expected, count_text(one.count->most));
     if (one.count->may_be_more && one.count->expected <= 0) return std::string("not known");
     return count_text(one.count->expected) + (one.count->may_be_more ? " or more" : "");
   });
@@ -145,13 +142,13 @@ void add_rate_columns(const Advice& advice, const Candidates& rows, report::Page
     for (const systems::Machines kind : systems::kAllMachines) {
       add_column(
           rows,
-          fmt::format("{}{}", name_of(kind), kind == systems::Machines::rough ? " machines" : ""),
+          std::format("{}{}", name_of(kind), kind == systems::Machines::rough ? " machines" : ""),
           table, [&](const Candidate& one) {
             const double own = one.on_machines->at(static_cast<std::size_t>(kind));
             const std::string rate = rates.number(own);
             std::string bound = kind == one.machines() ? deciding_bound(advice, one) : "";
             if (bound.empty()) bound = unseen_bound(advice, own, one.unseen);
-            return bound.empty() ? rate : fmt::format("{} to {}", rate, bound);
+            return bound.empty() ? rate : std::format("{} to {}", rate, bound);
           });
     }
     return;

@@ -2,10 +2,9 @@
 
 #include "tune/output/advice_words.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/rates.hpp"
 #include "base/words.hpp"
@@ -47,18 +46,18 @@ std::string order_of(const Advice& advice) {
     if (value.name.empty()) {
       detector = value.full;
     } else {
-      parts.push_back(fmt::format("{} {} {}", value.name, keeps ? "at" : "to", value.full));
+      parts.push_back(std::format("{} {} {}", value.name, keeps ? "at" : "to", value.full));
     }
   }
-  if (parts.empty()) return fmt::format("Keep {} as it is", detector);
+  if (parts.empty()) return std::format("Keep {} as it is", detector);
   const std::string all = joined(parts, " and ");
   if (!detector.empty())
-    return keeps ? fmt::format("Keep {}, with {}", detector, all)
-                 : fmt::format("Use {}, and set {}", detector, all);
+    return keeps ? std::format("Keep {}, with {}", detector, all)
+                 : std::format("Use {}, and set {}", detector, all);
   std::string label = one.default_of;
   if (!label.empty() && values.size() > 1)
     label.insert(std::min(label.find(' '), label.size()), "s");
-  return fmt::format("{} {}{}", keeps ? "Keep" : "Set", all, label.empty() ? "" : ", the " + label);
+  return std::format("{} {}{}", keeps ? "Keep" : "Set", all, label.empty() ? "" : ", the " + label);
 }
 
 std::string time_text(const Advice& advice, const std::optional<double>& seconds) {
@@ -81,7 +80,7 @@ std::string facts_of(const Advice& advice, const Candidate& candidate) {
   if (!candidate.survives_s) return detects;
   if (*candidate.survives_s <= 0) return detects + " and survives no pause";
   const std::optional<double> outage = candidate.survives_outage_s;
-  return fmt::format("{} and survives a pause of {}{}", detects,
+  return std::format("{} and survives a pause of {}{}", detects,
                      survives_text(candidate.survives_s),
                      outage ? ", or an outage of its store of " + survives_text(outage) : "");
 }

@@ -2,9 +2,8 @@
 
 #include "tune/output/answer_standing.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "recordings/regular_alarms.hpp"
 #include "tune/output/reasons.hpp"
@@ -49,7 +48,7 @@ void add_outlasting(SettingEvaluator& evaluator, SettingEvaluator::Id id, Advice
     advice.standing = Verdict::undecided;
   const double left = evaluator.not_outlasted(id);
   advice.reasons.push_back(
-      fmt::format("If the nodes were just silent, {} would outlast {}these silences{}.",
+      std::format("If the nodes were just silent, {} would outlast {}these silences{}.",
                   name_of(one, &advice.candidates[advice.base.value_or(*advice.chosen)]),
                   is_hardly_any(left) ? "" : "all but " + count_text(left) + " of ",
                   evaluator.is_quick(id) ? "" : ", but it is too slow"));

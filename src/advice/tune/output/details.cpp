@@ -2,10 +2,9 @@
 
 #include "tune/output/details.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/budgets.hpp"
 #include "base/months.hpp"
@@ -153,18 +152,18 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
   if (request.system && !evidence) {
     advice.assumed = assumptions(*request.system, request.set_besides);
   } else if (!evidence) {
-    advice.assumed = fmt::format("The scenario is taken as true: {}.", world_text(request, advice));
+    advice.assumed = std::format("The scenario is taken as true: {}.", world_text(request, advice));
   } else if (evidence->heartbeats == 0) {
     // A log of pauses does not say how heartbeats fare.
-    advice.assumed = fmt::format("Assumed: {}.", world_text(request, advice));
+    advice.assumed = std::format("Assumed: {}.", world_text(request, advice));
   }
   if (advice.evidence)
-    advice.assumed = fmt::format("The scenario was fitted to a record of {}.{}{}",
+    advice.assumed = std::format("The scenario was fitted to a record of {}.{}{}",
                                  long_time(advice.evidence->record.seconds()),
                                  advice.assumed.empty() ? "" : " ", advice.assumed);
   for (const std::size_t asked : advice.asked) {
     if (!advice.candidates[asked].detection_mean.mean)
-      advice.cautions.push_back(fmt::format("With {} no crash is detected: that cannot work.",
+      advice.cautions.push_back(std::format("With {} no crash is detected: that cannot work.",
                                             name_of(advice.candidates[asked])));
   }
   if (request.system) {
@@ -180,11 +179,11 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
   const double times = options.troubles.counted_over_simulated;
   if (!request.seen || !request.seen->lengths.empty() || advice.unexplained) return;
   if (times > kStrange || times < 1 / kStrange)
-    advice.cautions.push_back(fmt::format(
+    advice.cautions.push_back(std::format(
         "You count {} times {} false alarms than the {} makes, so yours may have other causes.",
         report::rounded(std::max(times, 1 / times)), times > 1 ? "more" : "fewer",
         evidence ? "recording" : "scenario"));
-  advice.asides.push_back(fmt::format(
+  advice.asides.push_back(std::format(
       "If you know how long the alarms last:  --seen \"{}: 5s to 30s\"", request.seen->text));
 }
 

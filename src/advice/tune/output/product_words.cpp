@@ -1,12 +1,12 @@
 // What an answer says about the product itself: what its makers ship, how to record a cluster of
 // it, and the details of --why.
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
+#include <format>
 
 #include "base/layout.hpp"
 #include "base/shell.hpp"
 #include "base/text.hpp"
+#include "base/words.hpp"
 #include "product_study/chain.hpp"
 #include "product_study/product.hpp"
 #include "report/text/verdict_words.hpp"
@@ -36,10 +36,10 @@ std::string own_figures(const systems::System& system) {
   constexpr std::size_t kLongestCommand = layout::kUsualWidth - 2;
   const OwnRecord own = own_record(system);
   std::string command =
-      fmt::format("{} | flatline tune - --system {}",
+      std::format("{} | flatline tune - --system {}",
                   own.command.substr(0, own.command.rfind(" > ")), for_shell(system.argument()));
   if (own.command.empty() || command.size() > kLongestCommand)
-    command = fmt::format("flatline tune {} --system {}", own.file, for_shell(system.argument()));
+    command = std::format("flatline tune {} --system {}", own.file, for_shell(system.argument()));
   if (command.size() > kLongestCommand)
     command = "flatline tune LOG --system " + for_shell(system.argument());
   if (own.file.ends_with(".csv"))
@@ -56,15 +56,15 @@ void explain_product(const Advice& advice, report::ChartPage& page) {
   add("Causes and costs of false alarms", cure_of(system));
   if (const auto shipped = system.shipped())
     add("What makers ship",
-        {fmt::format("{}: {}. {}", system.dial().name, shipped_text(system), shipped->note),
-         fmt::format("Sources: {}.", fmt::join(shipped->sources, ". "))});
+        {std::format("{}: {}. {}", system.dial().name, shipped_text(system), shipped->note),
+         std::format("Sources: {}.", joined_by(shipped->sources, ". "))});
   if (!advice.keeps()) add("Rollout", {system.rollout()});
   const OwnRecord own = own_record(system);
   if (!advice.record && !own.command.empty())
-    add("Your own figures", {fmt::format("Run {}, and then flatline tune {} --system {}.",
+    add("Your own figures", {std::format("Run {}, and then flatline tune {} --system {}.",
                                          own.command, own.file, for_shell(system.argument()))});
-  add("Not simulated", {fmt::format("{}", fmt::join(system.not_simulated(), " "))});
-  add("Sources", {fmt::format("{}.", fmt::join(system.sources(), ". "))});
+  add("Not simulated", {joined_by(system.not_simulated(), " ")});
+  add("Sources", {std::format("{}.", joined_by(system.sources(), ". "))});
   if (!advice.is_explained && !advice.is_on_page) return;
   const std::size_t tables = page.tables.size();
   add_chain(system, chain_of(system), page);

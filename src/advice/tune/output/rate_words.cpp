@@ -1,9 +1,8 @@
 // Words a rate of false alarms in the unit of the user's limit.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/months.hpp"
 #include "report/text/grid_words.hpp"
@@ -32,7 +31,7 @@ RateWords::RateWords(const Advice& advice)
   const bool is_of_all =
       unit != nullptr ? unit->of_cluster() : system != nullptr && advice.axis != "nodes";
   if (advice.nodes > 1)
-    whose_ = is_of_all ? fmt::format(" on all {} nodes", readable_count(nodes))
+    whose_ = is_of_all ? std::format(" on all {} nodes", readable_count(nodes))
                        : " per " + (system != nullptr ? system->watched() : "node");
   times_ = is_of_all ? nodes : 1;
   if (unit != nullptr) {
@@ -83,7 +82,7 @@ std::string RateWords::bound(double monthly) const {
 std::string RateWords::interval(const qos::Estimate& monthly) const {
   if (!monthly.hi) return "not known";
   const double lo = report::low_end(monthly.lo.value_or(0), monthly.mean.value_or(0));
-  return fmt::format("{} to {}", report::rounded(lo * times_), bound(*monthly.hi));
+  return std::format("{} to {}", report::rounded(lo * times_), bound(*monthly.hi));
 }
 
 std::string RateWords::period() const {
@@ -100,8 +99,8 @@ std::string RateWords::phrase(const qos::Estimate& monthly) const {
     return rate_phrase(asked_period_, for_report(monthly, sweep_factor_)) + whose_;
   if (is_assumed_ || !monthly.hi) return rough(monthly.mean.value_or(0)) + " " + unit();
   if (!(monthly.mean > 0) || *monthly.hi < rarest_)
-    return fmt::format("at most {} {}", bound(*monthly.hi), unit());
-  return fmt::format("{} {} ({})", number(*monthly.mean), unit(), interval(monthly));
+    return std::format("at most {} {}", bound(*monthly.hi), unit());
+  return std::format("{} {} ({})", number(*monthly.mean), unit(), interval(monthly));
 }
 
 std::string RateWords::limit() const {

@@ -2,10 +2,9 @@
 
 #include "tune/output/reasons.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
+#include <format>
 
 #include "base/months.hpp"
 #include "base/text.hpp"
@@ -27,7 +26,7 @@ std::string defect_text(const Advice& advice, const Candidate& one) {
   if (one.defect == Defect::no_pause) return "survives no pause at all";
   const bool is_hourly = one.defect == Defect::hourly;
   const std::string nodes = readable_count(static_cast<double>(advice.nodes));
-  return fmt::format("makes more than one false alarm {}{}", is_hourly ? "an hour" : "a day",
+  return std::format("makes more than one false alarm {}{}", is_hourly ? "an hour" : "a day",
                      advice.nodes == 1 ? ""
                      : is_hourly       ? " on all " + nodes + " nodes together"
                                        : " on each node");
@@ -47,7 +46,7 @@ std::string mistaken_timeout(const Candidate& one) {
     return "";
   const Duration* const timeout = std::get_if<Duration>(&*one.dial);
   if (timeout == nullptr || *timeout > one.interval) return "";
-  return fmt::format(
+  return std::format(
       "The {0} counts from the last heartbeat. If {1} is the wait for an answer, the {0} is {2}.",
       one.system->dial().name, set_time(*timeout), set_time(*timeout + one.interval));
 }
@@ -66,12 +65,12 @@ std::string assumed_phrase(const Advice& advice, const Candidate& one, double mo
   const RateWords rates(advice);
   const std::string bound = unseen_bound(advice, monthly, one.unseen);
   if (bound.empty()) return rates.phrase({monthly, {}, {}});
-  return fmt::format("{} to {} {}", rates.number(monthly), bound, rates.unit());
+  return std::format("{} to {} {}", rates.number(monthly), bound, rates.unit());
 }
 
 std::string no_trust_text(const Advice& advice) {
   const bool leads = std::ranges::contains(std::array{"raft", "lease", "vrrp"}, advice.protocol);
-  return fmt::format(
+  return std::format(
       "{}, even without faults: messages are lost, or come later than it waits for them",
       leads ? "cannot keep a single leader" : "never trusts some healthy nodes");
 }
@@ -95,7 +94,7 @@ std::string lost_heartbeats_sentence(const Candidate& one) {
   if (one.survives_s && *one.survives_s * kRounding < (one.interval * survived).seconds())
     out += " if the others come on time";
   if (next == timeout && !is_capped && survived < kFew)
-    out += fmt::format(", and {} with a slightly longer timeout", survived + 1);
+    out += std::format(", and {} with a slightly longer timeout", survived + 1);
   return out + ".";
 }
 
@@ -114,7 +113,7 @@ void add_defects(const TuneRequest& request, Advice& advice) {
   advice.calls_base_broken =
       base.is_broken() && !one.is_broken() && !advice.judges_alarms() && !advice.unexplained;
   if (advice.calls_base_broken)
-    advice.reasons.push_back(fmt::format("{}, {}, is broken: it {}.",
+    advice.reasons.push_back(std::format("{}, {}, is broken: it {}.",
                                          base.is_now               ? "Today's setting"
                                          : base.default_of.empty() ? "Your setting"
                                                                    : "The default",
@@ -125,7 +124,7 @@ void add_defects(const TuneRequest& request, Advice& advice) {
   const std::optional<double> wait_s = wait_for_round_trips_s(request);
   const bool is_short = is_shorter(*one.system, wait_s);
   if (is_short || is_shorter(*base.system, wait_s))
-    advice.reasons.push_back(fmt::format(
+    advice.reasons.push_back(std::format(
         "The makers of {} want {} to span at least {} round trips, which is {} here.{}",
         request.system->name(), advice.dial, report::rounded(request.system->dial().round_trips),
         readable_time(*wait_s), is_short ? " This setting is shorter." : ""));
@@ -143,16 +142,16 @@ bool is_logged_cycle(const Advice& advice) {
 std::vector<std::string> why_no_wait_helps(const Advice& advice) {
   constexpr double kRounding = 1.2, kMost = 1e6;
   const UnexplainedCount& count = *advice.unexplained;
-  const std::string every = fmt::format("A node has one every {}", round_time(count.every_s));
+  const std::string every = std::format("A node has one every {}", round_time(count.every_s));
   const std::string silence = round_time(count.silence_s);
   const systems::System* system = advice.system();
   const std::string sign =
       count.silence_s > kRounding * count.every_s
-          ? fmt::format("{}, which leaves no time for a silence of {}.", every, silence)
+          ? std::format("{}, which leaves no time for a silence of {}.", every, silence)
       : count.is_cycle()
-          ? fmt::format("{}, and each takes a silence of {}: hardly a heartbeat counts.", every,
+          ? std::format("{}, and each takes a silence of {}: hardly a heartbeat counts.", every,
                         silence)
-          : fmt::format("You count {} times as many as {} would make.",
+          : std::format("You count {} times as many as {} would make.",
                         count.times_assumed > kMost
                             ? "over a million"
                             : readable_count(in_digits(count.times_assumed, 1)),
@@ -173,7 +172,7 @@ std::string other_causes_text(const Advice& advice, bool is_cycle) {
                                                 : AlarmSymptom::too_many);
   const bool is_own_service = advice.system() == nullptr || advice.system()->name() == "heartbeat";
   if (interval >= minutes(1) && is_own_service && !has_peers)
-    causes = fmt::format(
+    causes = std::format(
         "But if a scheduler such as cron sends the heartbeats, it may start late or skip a run, "
         "and a timeout well above {} helps. {}",
         set_time(interval * 2), causes);
@@ -211,7 +210,7 @@ std::string other_settings_sentence(const Advice& advice) {
                           (other.value == other.usual ? "" : " (here " + other.value + ")"));
   }
   if (names.empty()) return "";
-  return fmt::format("The wait also depends on {}. To search with another value:  --set {}=VALUE",
+  return std::format("The wait also depends on {}. To search with another value:  --set {}=VALUE",
                      joined(with_values, " and "), names.size() == 1 ? names.front() : "NAME");
 }
 
@@ -239,13 +238,13 @@ std::string why_no_quicker(const Advice& advice) {
     return lower && lower->dial_value() < *one.dial;
   };
   if (!takes(2) && !takes(3) && range != "any")
-    return fmt::format("Nothing quicker was tried: for {}, {} takes {}.", advice.dial,
+    return std::format("Nothing quicker was tried: for {}, {} takes {}.", advice.dial,
                        one.system->name(), range.substr(0, range.find(';')));
   constexpr double kFewBeats = 3;
   if (one.detection_p99.mean < kFewBeats * one.interval.seconds())
-    return fmt::format("Nothing quicker can work while heartbeats come only every {}.",
+    return std::format("Nothing quicker can work while heartbeats come only every {}.",
                        set_time(one.interval));
-  return fmt::format("Nothing quicker was tried. To try other values:  --axis {}=A,B", advice.dial);
+  return std::format("Nothing quicker was tried. To try other values:  --axis {}=A,B", advice.dial);
 }
 
 std::string why_not_more_often(const TuneRequest& request) {

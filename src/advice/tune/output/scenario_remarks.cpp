@@ -2,14 +2,14 @@
 
 #include "tune/output/scenario_remarks.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/units.hpp"
 #include "rare/estimate.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/traffic_words.hpp"
+#include "scenario/connected.hpp"
 #include "sweep/axes.hpp"
 #include "tune/output/advice_words.hpp"
 #include "tune/output/views.hpp"
@@ -22,8 +22,8 @@ std::string remark_on_states(const TuneRequest& request, const Figures& figures)
   const auto names_state = [](const scenario::Target& target) { return !target.state.empty(); };
   if (std::ranges::none_of(request.targets, names_state)) return "";
   if (figures.time_state == figures.rate_state)
-    return fmt::format("Times and false alarms are those of the state \"{}\".", figures.rate_state);
-  return fmt::format(
+    return std::format("Times and false alarms are those of the state \"{}\".", figures.rate_state);
+  return std::format(
       "The times are those of the state \"{}\", and the false alarms those of \"{}\".",
       figures.time_state, figures.rate_state);
 }
@@ -38,7 +38,7 @@ std::string sentence_on_one_offs(const Advice& advice) {
   for (std::size_t i = *advice.chosen; i-- > 0;) {
     const Candidate& one = advice.candidates[i];
     if (one.rank < Candidate::kAside && !one.tripped_by.empty())
-      return fmt::format("This setting outlasts {}, but {} does not.", one.tripped_by,
+      return std::format("This setting outlasts {}, but {} does not.", one.tripped_by,
                          name_of(one, &chosen));
   }
   return "";
@@ -77,7 +77,7 @@ void add_condition_remarks(const TuneRequest& request, const Selection& searched
       const double gain = question.rank(chosen) - question.rank(own->second);
       if (!(gain > most_gain)) continue;
       most_gain = gain;
-      sentence = fmt::format(
+      sentence = std::format(
           "With {} alone, {} would lose {} a month, not {}. If that guess is wrong, it loses {}.",
           condition, name_of(other.setting.candidate, &advice.choice()),
           round_time(question.rank(own->second)), round_time(question.rank(chosen)),
@@ -108,7 +108,8 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
     all.emplace_back(
         "Some entries of watch share nodes, so all are compared as alternatives. The answer leaves "
         "out the nodes that only other entries watch.");
-  all.push_back(report::idle_sentence(figures.interval.seconds(), !has_tcp(model)));
+  if (!scenario::connects_anew(request.base()))
+    all.push_back(report::idle_sentence(figures.interval.seconds(), !has_tcp(model)));
   all.push_back(searched.step);
   std::erase(all, "");
   advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());

@@ -2,10 +2,9 @@
 
 #include "tune/products/lost_heartbeats.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/round_numbers.hpp"
 #include "base/text.hpp"
@@ -65,7 +64,7 @@ class SpareSearch {
     return SpareHeartbeat{
         {*one.system, turned, sweep::size_of(*one.dial)},
         is_open && (evaluator_.is_quiet(*id) || !evaluator_.is_quiet(chosen_)),
-        fmt::format("To survive a lost heartbeat and still be quick enough, take {}.",
+        std::format("To survive a lost heartbeat and still be quick enough, take {}.",
                     name_of(one, &evaluator_.setting(chosen_).candidate))};
   }
 

@@ -2,10 +2,9 @@
 
 #include "tune/products/pace.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/months.hpp"
 #include "base/round_numbers.hpp"
@@ -159,7 +158,7 @@ std::optional<Traffic> traffic_of(const systems::System& system, std::size_t nod
 std::string traffic_sentence(const Traffic& traffic, std::size_t nodes) {
   const auto count = static_cast<double>(nodes);
   const std::string messages = plain_number(in_digits(traffic.messages_per_s, 2));
-  return fmt::format("Traffic: {} message{} and {} a second{}, or {} a month{}.", messages,
+  return std::format("Traffic: {} message{} and {} a second{}, or {} a month{}.", messages,
                      messages == "1" ? "" : "s", report::format_bytes(traffic.bytes_per_s),
                      nodes > 1 ? " in all" : "",
                      report::format_bytes(traffic.bytes_per_s * kMonth / count),

@@ -2,9 +2,8 @@
 
 #include "tune/request/alarms.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <set>
 
 #include "base/failure.hpp"
@@ -24,7 +23,7 @@ systems::System system_of(const AlarmTuneRequest& request, const Observed& obser
   if (request.input.system) return *request.input.system;
   if (!log.product.empty()) return value_or_fail(systems::System::find(log.product), kFailed);
   fail(kUsage,
-       fmt::format(
+       std::format(
            "{}: {} does not say which product gave the nodes up; expected --system, "
            "such as --system kubernetes, or --system heartbeat for a service of your own (see "
            "flatline list systems)",
@@ -61,13 +60,13 @@ void take_logged_dial(const trace::AlarmLog& log, const systems::System& system,
     for (const systems::Parameter& limit : system.parameters()) {
       if (!limit.is_setting || !grants(system.with({{limit.name, *value}, {dial, *value}})))
         continue;
-      out.now.push_back(fmt::format("{}={}", limit.name, *value));
+      out.now.push_back(std::format("{}={}", limit.name, *value));
       break;
     }
   }
   const std::string among =
-      logged.nodes ? fmt::format(", if there are {} nodes (--set nodes)", *logged.nodes) : "";
-  out.origin.remarks.push_back(fmt::format("The log says that {} was {}{}.", dial,
+      logged.nodes ? std::format(", if there are {} nodes (--set nodes)", *logged.nodes) : "";
+  out.origin.remarks.push_back(std::format("The log says that {} was {}{}.", dial,
                                            value_in(with_now(system, out.now), dial), among));
 }
 
@@ -76,12 +75,12 @@ std::vector<Choice> choices_along(const systems::System& now, const std::vector<
   if (axes.empty()) return {};
   if (axes.size() > 1)
     fail(kUsage,
-         fmt::format("--axis {}: a log of alarms is counted along one setting; expected one "
+         std::format("--axis {}: a log of alarms is counted along one setting; expected one "
                      "--axis, with commas between its values",
                      axes[1]));
   const std::string name = axes.front().substr(0, axes.front().find('='));
   if (now.has(name) && !is_setting(now, name))
-    fail(kUsage, fmt::format("--axis {0}: {1} describes the cluster that wrote the log; expected "
+    fail(kUsage, std::format("--axis {0}: {1} describes the cluster that wrote the log; expected "
                              "--set {1}=VALUE, and a setting for --axis",
                              axes.front(), name));
   std::vector<Choice> out;
@@ -131,7 +130,7 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   const bool is_other = is_foreign(log, system);
   if (is_other)
     out.origin.left_aside.push_back(
-        fmt::format("The log is one of {}, but it is held against {}, as --system says.",
+        std::format("The log is one of {}, but it is held against {}, as --system says.",
                     log.product, system.name()));
 
   out.record =
@@ -141,7 +140,7 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
     out.origin.doubts.push_back({log.limits.unspared, true, false});
   if (tells_release && !release && out.now.empty())
     out.origin.doubts.push_back(
-        {fmt::format("The log is from {}, which may have had other defaults. Add --now {}=VALUE.",
+        {std::format("The log is from {}, which may have had other defaults. Add --now {}=VALUE.",
                      joined(log.releases, " and "), system.dial().name),
          true, true});
   out.cluster = static_cast<std::size_t>(out.record->extent().nodes);

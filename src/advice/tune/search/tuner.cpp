@@ -1,9 +1,7 @@
 #include "tune/search/tuner.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
+#include <format>
 #include <ranges>
 
 #include "base/failure.hpp"
@@ -26,6 +24,7 @@
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/cost_words.hpp"
+#include "report/text/group_words.hpp"
 #include "report/text/one_off_words.hpp"
 #include "report/text/verdict_words.hpp"
 #include "scenario/axis.hpp"
@@ -44,8 +43,9 @@ using conclusion::MeasuredSetting;
 // The names of the groups that even the last setting never trusts.
 std::string never_trusted_by(const TuneRequest& request) {
   const sweep::Plan& plan = request.plans.front();
-  return joined(conclusion::never_trusted_names(sweep::world_of_cell(plan, plan.cells - 1), ""),
-                " and ");
+  const std::vector<std::string> names =
+      conclusion::never_trusted_names(sweep::world_of_cell(plan, plan.cells - 1), "");
+  return names.empty() ? "" : report::nodes_of_groups(names);
 }
 
 // The unlisted value of a sweep, or else its next step, with the options of `tune`.
@@ -56,7 +56,7 @@ std::string step_of(const conclusion::Conclusion& c) {
                        : value->time.mean < c.choice.best->time.mean  ? "is faster"
                                                                       : "is quieter";
     std::string out = is_proved(c.choice)
-                          ? fmt::format("{} is not listed, but meets your targets too, and {}. ",
+                          ? std::format("{} is not listed, but meets your targets too, and {}. ",
                                         report::capital(value->named->name), gain)
                           : "";
     return out + "To list that value, add " + shell_words(axis_options(*value));
@@ -216,7 +216,7 @@ void take_conclusion(const conclusion::Conclusion& c, bool has_now, Selection& o
   std::vector cautions{c.keeps_unlisted ? "" : report::outlasting_sentences(c),
                        report::never_trusted_sentence(c), report::two_holders_sentence(c)};
   std::erase(cautions, "");
-  out.cautions = fmt::format("{}", fmt::join(cautions, " "));
+  out.cautions = joined_by(cautions, " ");
   const Verdict own = c.chosen()->judged.verdict;
   out.standing = own == Verdict::met && !is_proved(c) ? Verdict::missed : own;
   // Where a record proves nothing, tune's own headline says so.
@@ -260,7 +260,7 @@ Duration longest_time(const TuneRequest& request, const Question& question) {
 
 void fail_as_useless(const TuneRequest& request) {
   if (const std::string names = never_trusted_by(request); !names.empty())
-    fail(kInvalid, "the nodes of " + names +
+    fail(kInvalid, names +
                        " are never trusted, even without faults; expected links that let their "
                        "messages through in time");
   fail(kInvalid,

@@ -2,16 +2,15 @@
 
 #include "tune/settings/trial_setting.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "base/failure.hpp"
 #include "base/rates.hpp"
 #include "base/text.hpp"
 #include "base/units.hpp"
+#include "base/words.hpp"
 #include "product_study/chain.hpp"
 #include "report/text/verdict_words.hpp"
 #include "scenario/node_sample.hpp"
@@ -152,14 +151,14 @@ void apply_now_option(const std::string& text, ClusterSetup& setup) {
   }
   const std::string nearest = nearest_name(name, names);
   fail(kUsage,
-       fmt::format("--now {}: no detector or protocol of the scenario has a parameter \"{}\"{}",
+       std::format("--now {}: no detector or protocol of the scenario has a parameter \"{}\"{}",
                    text, name, nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?"));
 }
 
 void require_setting(const std::string& text, const std::string& dial) {
   const std::size_t equals = text.find('=');
   if (equals == 0 || equals == std::string::npos)
-    fail(kUsage, fmt::format("--now \"{}\" is no setting; expected one such as {}={}", text, dial,
+    fail(kUsage, std::format("--now \"{}\" is no setting; expected one such as {}={}", text, dial,
                              text.empty() || equals == 0 ? "40s" : text));
 }
 
@@ -230,9 +229,9 @@ std::shared_ptr<const ClusterSetup> setup_of_product(const TuneRequest& request)
       request.search_between || setups.size() > 1 ||
       setups.front().worlds.front().world.cells.size() >
           std::max<std::size_t>(1, dial_values_in(request).size()))
-    fail(kUsage, fmt::format("for {} tune searches {} only; expected one run for each value of its "
+    fail(kUsage, std::format("for {} tune searches {} only; expected one run for each value of its "
                              "other settings, with --set",
-                             request.system->name(), fmt::join(request.system->turned(), " and ")));
+                             request.system->name(), joined_by(request.system->turned(), " and ")));
   for (WeightedWorld& weighted : setups.front().worlds) weighted.world.cells.clear();
   return std::make_shared<const ClusterSetup>(std::move(setups.front()));
 }
@@ -256,7 +255,7 @@ NamedValue named_value(const systems::System& system, const std::string& setting
   if (own->time->ns == std::llround(number.value() * 1e9)) return {setting, text, text + " s"};
   const std::string readable = set_time(*own->time);
   return {setting, text,
-          readable == text + " ms" ? readable : fmt::format("{} ({})", text, readable)};
+          readable == text + " ms" ? readable : std::format("{} ({})", text, readable)};
 }
 
 TrialSetting trial_setting(const systems::System& system, std::shared_ptr<const ClusterSetup> setup,
@@ -343,12 +342,12 @@ systems::System with_now(const systems::System& system, const std::vector<std::s
     require_setting(text, system.dial().name);
     settings.push_back(loading::key_value(text, "--now"));
     if (settings.back().first == system.dial().parameter && !system.has(settings.back().first))
-      fail(kUsage, fmt::format("--now {0}: {1} sets this by {2}; expected --now {2}=VALUE", text,
+      fail(kUsage, std::format("--now {0}: {1} sets this by {2}; expected --now {2}=VALUE", text,
                                system.name(), system.dial().name));
   }
   auto out = system.with(settings);
   if (!out.ok())
-    fail(kUsage, fmt::format("--now {}: {}", fmt::join(now, " "), out.problems().front().text()));
+    fail(kUsage, std::format("--now {}: {}", joined_by(now, " "), out.problems().front().text()));
   return std::move(out).value();
 }
 

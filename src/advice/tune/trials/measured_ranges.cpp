@@ -178,10 +178,9 @@ class MeasuredRanges {
     const Figures& known = found_[l][last];
     if (!is_too_rare(known, *options_.targets)) return;
     for (const std::size_t i : std::exchange(open_[l], {})) {
-      for_each_rate(found_[l][i], known, *options_.targets,
-                    [](qos::Estimate& rate, const qos::Estimate& bound) {
-                      rate = {{}, {}, bound.hi};
-                    });
+      for_each_rate(
+          found_[l][i], known, *options_.targets,
+          [](qos::Estimate& rate, const qos::Estimate& bound) { rate = {{}, {}, bound.hi}; });
       found_[l][i].majority.reset();
       found_[l][i].by_cause = {};
       found_[l][i].worst_group.clear();

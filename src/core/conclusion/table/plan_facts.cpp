@@ -4,6 +4,7 @@
 
 #include "base/rates.hpp"
 #include "base/text.hpp"
+#include "scenario/connected.hpp"
 #include "scenario/keys.hpp"
 #include "scenario/node.hpp"
 #include "scenario/places.hpp"
@@ -91,7 +92,8 @@ Facts facts_of(const sweep::Plan& plan) {
   out.lost_majority = all.lost_majority;
   out.entries = all.entries;
   out.is_connected = all.has_only_connections;
-  if (!all.has_roles) out.idle_interval_s = plan.base.push.interval.seconds();
+  if (!all.has_roles && !scenario::connects_anew(plan.base))
+    out.idle_interval_s = plan.base.push.interval.seconds();
   out.idles_over_udp = all.has_udp && !all.has_tcp;
   if (all.loses_or_cuts && !sweeps_transport) {
     out.has_tcp = all.has_tcp;

@@ -82,7 +82,7 @@ void judge_row(const results::Row& row, const Question& question, Judgement& out
   out.excess = out.measured.mean.value_or(out.measured.hi.value_or(HUGE_VAL)) / target.most;
 }
 
-void add_column(const char* name, Verdict Judgement::*which, const results::Rows& rows,
+void add_column(const char* name, Verdict Judgement::* which, const results::Rows& rows,
                 const Question& question, results::Table& table) {
   table.columns.emplace_back(name);
   auto cells = table.rows.begin();

@@ -312,7 +312,7 @@ const MeasuredSetting* Curves::current_in(const ShownPanel& panel) const {
   return point->always_suspects || (has_rate && std::isfinite(point->time.mean)) ? point : nullptr;
 }
 
-SharedScope Curves::scope_of(conclusion::Figure MeasuredSetting::*figure) const {
+SharedScope Curves::scope_of(conclusion::Figure MeasuredSetting::* figure) const {
   SharedScope out(*grid);
   for (const MeasuredSetting* point : shown_points(*this)) {
     if (is_drawn(*point)) out.add(point->*figure);

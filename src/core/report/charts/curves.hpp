@@ -87,7 +87,7 @@ struct Curves {
     return point.rate.mean > rate_hi;
   }
   /// What the times, or the rates, of its listed settings are of.
-  [[nodiscard]] SharedScope scope_of(conclusion::Figure MeasuredSetting::*figure) const;
+  [[nodiscard]] SharedScope scope_of(conclusion::Figure MeasuredSetting::* figure) const;
   /// Whether the point lies in the strip: the band below the axis for rates too low to plot.
   [[nodiscard]] bool is_below(const MeasuredSetting& point) const {
     return !(point.rate.mean >= rate_lo);

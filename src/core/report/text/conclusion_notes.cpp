@@ -14,6 +14,7 @@
 #include "report/text/alarm_words.hpp"
 #include "report/text/cost_words.hpp"
 #include "report/text/fleet_words.hpp"
+#include "report/text/group_words.hpp"
 #include "report/text/one_off_words.hpp"
 #include "report/text/robustness_words.hpp"
 #include "report/text/scope_words.hpp"
@@ -155,7 +156,7 @@ void add_useless_detectors(const Grid& grid, ConclusionWords& out) {
 }
 
 // "With timeout 1 s and 2 other settings, ". Empty if the grid has no such setting.
-std::string with_settings(const Grid& grid, bool MeasuredSetting::*flag) {
+std::string with_settings(const Grid& grid, bool MeasuredSetting::* flag) {
   const auto first = std::ranges::find_if(grid.points, flag);
   if (first == grid.points.end()) return "";
   const auto others = static_cast<std::size_t>(std::ranges::count_if(grid.points, flag)) - 1;
@@ -271,10 +272,10 @@ std::string never_trusted_sentence(const Conclusion& c) {
   constexpr std::size_t kMostNamed = 4;
   std::vector<std::string> names = c.caveats.never_trusted;
   if (names.size() > kMostNamed) {
-    names[kMostNamed - 1] = plural(names.size() + 1 - kMostNamed, "more group");
+    names[kMostNamed - 1] = std::to_string(names.size() + 1 - kMostNamed) + " more";
     names.resize(kMostNamed);
   }
-  return with + (names.empty() ? "some nodes" : "the nodes of " + joined(names, " and ")) +
+  return with + nodes_of_groups(names) +
          " are never trusted, even without faults: their messages are lost or come too late.";
 }
 

@@ -316,9 +316,12 @@ PageTable on_single_lines(const PageTable& table, std::size_t width) {
   if (fits(width)) return out;
   // Messages that are the same for all settings help nobody to choose.
   if (const auto at = std::ranges::find(out.columns, kMessagesHeading) - out.columns.begin();
-      at < std::ssize(out.columns) && std::ranges::all_of(out.rows, [&](const auto& row) {
-        return row.begin()[at].empty() || row.begin()[at] == out.rows.back().begin()[at];
-      })) {
+      at < std::ssize(out.columns) && std::ranges::all_of(
+                                          out.rows,
+                                          [&](const auto& row) {
+                                            return row.begin()[at].empty() ||
+                                                   row.begin()[at] == out.rows.back().begin()[at];
+                                          })) {
     drop(at);
     if (fits(width)) return out;
   }

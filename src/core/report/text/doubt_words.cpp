@@ -97,8 +97,8 @@ std::string format_margins(const Conclusion& c, std::size_t most) {
   if (found.empty()) widest = first.factor;
   // A tight margin is a warning by itself. A wide one must not pass for that of all faults.
   const bool is_tight = !found.empty() && widest < conclusion::kUsualHeadroom;
-  return (is_tight ? "Little margin: " + joined(tight, ", or ") + " can break " +
-                         (c.asked.limits.empty() ? "that limit" : "your limit")
+  return (is_tight        ? "Little margin: " + joined(tight, ", or ") + " can break " +
+                                (c.asked.limits.empty() ? "that limit" : "your limit")
           : found.empty() ? holds + "at least until " + with_verb(first)
                           : holds + "until " + joined(found, ", or ")) +
          (sure < widest && (!is_tight || most > 1)

@@ -36,6 +36,8 @@ bool is_markup(std::string_view text, std::size_t at) {
     case '~':
     case '$':  // These marks act in pairs, and a pair cannot end after a blank.
       return before != ' ' && text.find(text[at]) < at;
+    case '#':  // These would close a heading.
+      return before == ' ' && text.find_first_not_of("# ", at) == std::string_view::npos;
     case '(':  // A link or an image.
       return before == ']';
     default:
@@ -80,6 +82,28 @@ std::size_t manual_link_length(std::string_view text) {
   return text.substr(end).starts_with(')') ? end + 1 : 0;
 }
 
+// The length of what GitHub would turn into a mention, a reference, an emoji or a link at `at`:
+// "@team", "#12", "GH-12", ":tada:", "www.example.org". 0 if there is none. GitHub looks for these
+// after it has rendered the Markdown, so only a code span keeps them as text.
+std::size_t autolink_length(std::string_view text, std::size_t at) {
+  const std::string_view here = text.substr(at);
+  const auto length_from = [&](std::size_t end, std::string_view marks) {
+    while (end < here.size() && (is_word_character(here[end]) || marks.contains(here[end]))) ++end;
+    while (end > 0 && (here[end - 1] == '.' || here[end - 1] == ':')) --end;
+    return end;
+  };
+  if (here.size() < 2) return 0;
+  if ((here[0] == '@' && is_word_character(here[1])) || (here[0] == '#' && is_digit(here[1])))
+    return length_from(1, "-_/.");
+  if (at > 0 && is_word_character(text[at - 1])) return 0;
+  const std::string front = lower_case(here.substr(0, 8));
+  if (front.starts_with("gh-") && is_digit(front[3])) return length_from(3, "");
+  if (front.starts_with("www.") || front.starts_with("http://") || front.starts_with("https://"))
+    return length_from(0, "-_/.:?=%#@+~");
+  const std::size_t end = here[0] == ':' ? length_from(1, "-_+") : 0;
+  return end > 1 && here.substr(end).starts_with(':') ? end + 1 : 0;
+}
+
 }  // namespace
 
 std::string markdown_words(std::string_view text) {
@@ -91,6 +115,12 @@ std::string markdown_words(std::string_view text) {
     if (const std::size_t kept = code_length(here) + manual_link_length(here); kept > 0) {
       out.append(plain, at, kept);
       at += kept - 1;
+    } else if (const std::size_t link = autolink_length(plain, at); link > 0) {
+      // Backticks that touch would be read as one mark.
+      if (out.ends_with('`')) out += "&#8203;";
+      out += markdown_inline_code(here.substr(0, link));
+      if (here.substr(link).starts_with('`')) out += "&#8203;";
+      at += link - 1;
     } else if (plain[at] == '<' && continues_tag(rest)) {
       out += "&lt;";
     } else if (plain[at] == '&' && continues_entity(rest)) {

@@ -1,6 +1,6 @@
 #pragma once
 // Plain text in Markdown. Only what would act as markup is escaped, so that phi_normal, "< 0.3" and
-// "4.1 s [4.0, 4.2]" stay as they are.
+// "4.1 s [4.0, 4.2]" stay as they are. "@name", "#12" and addresses become code.
 
 #include <string>
 #include <string_view>

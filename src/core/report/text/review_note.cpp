@@ -71,10 +71,6 @@ std::string review_note(const Conclusion& c, const std::vector<std::string>& sim
   answer.add(words.figures.text());
   out += note_paragraph(answer.text()) + note_paragraph(current_sentence(c)) + note_table(c) +
          note_paragraph(words.cautions.text()) + note_paragraph(words.step);
-  const std::optional<LineChart> lost = lost_time_chart(c);
-  if (!chart.empty())
-    out += "\n![" + (lost ? markdown_words(lost->heading) : curves_heading(c.grid)) + "](" + chart +
-           ")\n";
   out += "\n## Assumptions\n";
   for (const std::string& line : simulated) out += note_paragraph(line);
   const char* const basis =
@@ -87,8 +83,12 @@ std::string review_note(const Conclusion& c, const std::vector<std::string>& sim
                         ". Ranges in brackets are 95 % intervals.");
   if (const std::string commands = commands_of(c); !commands.empty())
     out += "\n## To repeat this\n\n" + markdown_code(commands);
-  return out + "\n[report.html](" + kPageFile + ") has more charts, [" + c.input.source.rows_file +
-         "](" + c.input.source.rows_file + ") all settings, and [scenario.json](scenario.json) " +
+  // No links: a relative one leads nowhere in a pull request, a ticket or a chat.
+  return out + "\nIn the results folder, " +
+         (chart.empty() ? "" : markdown_inline_code(chart) + " is the chart to attach. ") +
+         markdown_inline_code(kPageFile) +
+         (chart.empty() ? " has the charts, " : " has more charts, ") +
+         markdown_inline_code(c.input.source.rows_file) + " all settings, and `scenario.json` " +
          (c.input.source.replayed ? "names the recording" : "the whole scenario") + ".\n";
 }
 

@@ -19,7 +19,7 @@ std::size_t SilenceTally::count(const Silence& silence) {
   }
   std::vector<Last>& last = noted.last[silence.batch];
   last.resize(shift.size());
-  const auto note = [&](SimInstant instant, Sum Last::*which) {
+  const auto note = [&](SimInstant instant, Sum Last::* which) {
     const std::int64_t ns = (instant - silence.base).ns;
     const auto rows =
         static_cast<std::size_t>(std::lower_bound(shift.begin(), shift.end(), ns) - shift.begin());

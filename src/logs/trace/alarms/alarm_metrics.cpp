@@ -152,8 +152,7 @@ std::string_view product_in(const SeriesLabels& labels) {
 void remember(std::set<std::string, std::less<>>& names, std::string_view name) {
   constexpr std::size_t kLongest = 120;
   std::string text(name.substr(0, kLongest));
-  std::replace_if(
-      text.begin(), text.end(), [](char c) { return c < ' ' || c > '~'; }, '?');
+  std::replace_if(text.begin(), text.end(), [](char c) { return c < ' ' || c > '~'; }, '?');
   names.insert(name.size() > kLongest ? text + "..." : text);
   if (names.size() > kMostNamed + 1) names.erase(std::prev(names.end()));
 }

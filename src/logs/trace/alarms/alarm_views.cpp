@@ -134,7 +134,7 @@ class Views {
 
   // Sets a flag on the node's newest alarms. The line that explains an alarm may come just after
   // it.
-  void mark_fresh(const NodeSign& sign, NodeLife& life, bool SeenAlarm::*quality) {
+  void mark_fresh(const NodeSign& sign, NodeLife& life, bool SeenAlarm::* quality) {
     for (auto& [observer, view] : life.views) {
       if (view.alarm < 0 || sign.at_ns - last(view).begin > kTogetherNs) continue;
       if (view.is_down || !last(view).has_length || last(view).is_change)

@@ -76,7 +76,7 @@ bool is_mostly_up(const std::vector<StateLine>& lines) {
 
 // A pattern for each text that gives a state. Those of the sign `first` are tried first.
 std::optional<LogWords> words_from(const std::vector<StateLine>& lines,
-                                   std::string_view StateLine::*text, Sign first) {
+                                   std::string_view StateLine::* text, Sign first) {
   constexpr std::size_t kMostPatterns = 6;
   Telling telling;
   for (const StateLine& line : lines) {

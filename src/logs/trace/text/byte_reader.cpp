@@ -135,7 +135,7 @@ Result<ByteReader> ByteReader::open(const std::string& path) {
   if (file < 0) return file_problem(path, "cannot open: " + std::generic_category().message(errno));
   auto state = std::make_unique<State>(file);
   state->raw = std::make_unique_for_overwrite<char[]>(kRawBuffer);
-  struct stat status {};
+  struct stat status{};
   state->path = path;
   state->size = fstat(file, &status) == 0 && S_ISREG(status.st_mode)
                     ? static_cast<double>(status.st_size)
