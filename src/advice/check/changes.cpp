@@ -202,6 +202,7 @@ std::optional<config::Text> text_of(const ReadFile* file) {
 VariableNames variables_of(const ProductVersion& version, const WalkedFiles& files) {
   VariableNames out;
   std::vector<std::string> letters;
+  letters.reserve(files.files.size());
   for (const ReadFile& file : files.files) letters.push_back(config::letters_of(file.content));
   for (VariableNames known{""}; known != out;) {
     VariableNames fresh;

@@ -81,33 +81,36 @@ config::Paths lacking_defaults(Reader& reader, const Spot& way, const Product& p
 
 constexpr Words4 kBlocks{"merged", "each", "apart", "by_line"};
 
+std::vector<std::string> keys_of_way() {
+  return {"signs",      "unless",
+          "under",      "names",
+          "env",        "common",
+          "blocks",     "inside",
+          "with",       "without",
+          "resets",     "nodes",
+          "version",    "syntax",
+          "units",      "guessed",
+          "bare",       "defaults",
+          "notes",      "as",
+          "largest",    "largest_default",
+          "not_behind", "not_simulated",
+          "needs",      "in_yaml",
+          "roles",      "unlike",
+          "includes",   "whole_with",
+          "unset",      "same",
+          "only",       "refuses",
+          "rooted",     "lacks_defaults",
+          "unknown",    "off",
+          "sections",   "traits",
+          "disuse",     "implies",
+          "harmless",   "unsimulated",
+          "name",       "like",
+          "fallback"};
+}
+
 config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   config::Way way;
-  if (!reader.object(spot, {"signs",      "unless",
-                            "under",      "names",
-                            "env",        "common",
-                            "blocks",     "inside",
-                            "with",       "without",
-                            "resets",     "nodes",
-                            "version",    "syntax",
-                            "units",      "guessed",
-                            "bare",       "defaults",
-                            "notes",      "as",
-                            "largest",    "largest_default",
-                            "not_behind", "not_simulated",
-                            "needs",      "in_yaml",
-                            "roles",      "unlike",
-                            "includes",   "whole_with",
-                            "unset",      "same",
-                            "only",       "refuses",
-                            "rooted",     "lacks_defaults",
-                            "unknown",    "off",
-                            "sections",   "traits",
-                            "disuse",     "implies",
-                            "harmless",   "unsimulated",
-                            "name",       "like",
-                            "fallback"}))
-    return way;
+  if (!reader.object(spot, keys_of_way())) return way;
   way.signs = reader.texts(spot, "signs");
   way.unless = reader.texts(spot, "unless");
   way.under = reader.texts(spot, "under");
