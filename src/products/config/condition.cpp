@@ -163,13 +163,15 @@ class Evaluator {
     const bool has_any_prefix = key.starts_with('*');
     key.remove_prefix(has_any_prefix ? 1 : 0);
     const bool is_path = key.contains('.');
+    const std::size_t block = term.is_around ? 0 : scope_;
     std::vector<Text::Match> all;
-    for (const std::size_t at : text_.keys_spelt(letters_of(key), has_any_prefix))
+    for (const std::size_t at : text_.keys_spelt(letters_of(key), has_any_prefix, block))
       all.push_back({at, text_.words()[at].scope});
     if (is_path && term.relation.empty() && !term.is_around) {
       for (const std::size_t at : text_.mentioning(key)) all.push_back({at});
     } else if (is_path || !term.value.empty()) {
-      all.append_range(text_.find((is_path || has_any_prefix ? "*." : "") + std::string(key)));
+      all.append_range(
+          text_.find((is_path || has_any_prefix ? "*." : "") + std::string(key), block));
     }
     const Scope& own = text_.scopes()[scope_];
     Words out;

@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "base/utf8.hpp"
@@ -24,6 +26,11 @@ std::string as_listed(std::string_view path) {
   const bool is_beginning = path.ends_with('*') || path.ends_with('_');
   path.remove_suffix(path.ends_with('*') ? 1 : 0);
   return (is_end ? "" : ".") + lower_case(path) + (is_beginning ? "" : ".");
+}
+
+// Those of the ascending words that lie in the block.
+std::span<const std::size_t> within(const Scope& block, const std::vector<std::size_t>& words) {
+  return {std::ranges::lower_bound(words, block.first), std::ranges::lower_bound(words, block.end)};
 }
 
 bool is_template(std::string_view content) {
@@ -155,14 +162,14 @@ std::vector<std::size_t> Text::mentioning(std::string_view path) const {
   return out;
 }
 
-std::vector<std::size_t> Text::keys_spelt(const std::string& letters, bool has_any_prefix) const {
+std::vector<std::size_t> Text::keys_spelt(const std::string& letters, bool has_any_prefix,
+                                          std::size_t scope) const {
+  const auto [first, end] = has_any_prefix
+                                ? std::pair(keys_by_letters_.begin(), keys_by_letters_.end())
+                                : keys_by_letters_.equal_range(letters);
   std::vector<std::size_t> out;
-  if (!has_any_prefix) {
-    const auto found = keys_by_letters_.find(letters);
-    return found != keys_by_letters_.end() ? found->second : out;
-  }
-  for (const auto& [own, keys] : keys_by_letters_) {
-    if (own.ends_with(letters)) out.append_range(keys);
+  for (const auto& [own, keys] : std::ranges::subrange(first, end)) {
+    if (own.ends_with(letters)) out.append_range(within(scopes_[scope], keys));
   }
   return out;
 }
@@ -192,12 +199,12 @@ bool Text::ends_path(std::string_view name, std::size_t& scope, std::string_view
   return !is_top || scope == 0 || scopes_[scope].is_file;
 }
 
-std::vector<Text::Match> Text::find(std::string_view path) const {
+std::vector<Text::Match> Text::find(std::string_view path, std::size_t scope) const {
   const std::string wanted = lower_case(path);
   std::vector<Match> out;
   const auto candidates = by_last_part_.find(last_part(wanted));
   if (candidates == by_last_part_.end()) return out;
-  for (const std::size_t word : candidates->second) {
+  for (const std::size_t word : within(scopes_[scope], candidates->second)) {
     std::size_t outer = words_[word].scope;
     if (ends_path(words_[word].name, outer, wanted)) out.push_back({word, outer});
   }

@@ -103,7 +103,8 @@ class Text {
   };
   /// The words at a path such as "totem.token", whether it is written with dots or as blocks, in
   /// the order of the file. It may begin with "^." (at the top) or "*." (after any prefix).
-  [[nodiscard]] std::vector<Match> find(std::string_view path) const;
+  /// Only words within the block `scope` count.
+  [[nodiscard]] std::vector<Match> find(std::string_view path, std::size_t scope = 0) const;
   /// The blocks at such a path.
   [[nodiscard]] std::vector<std::size_t> blocks(std::string_view path) const;
   /// Whether the path of some word in the block contains `path`. A "*" at either end stands for
@@ -111,9 +112,9 @@ class Text {
   [[nodiscard]] bool mentions(std::string_view path, std::size_t scope = 0) const;
   /// The words that mention such a path.
   [[nodiscard]] std::vector<std::size_t> mentioning(std::string_view path) const;
-  /// The keys whose letters_of() are these, or end with them.
-  [[nodiscard]] std::vector<std::size_t> keys_spelt(const std::string& letters,
-                                                    bool has_any_prefix) const;
+  /// The keys in the block whose letters_of() are these, or end with them.
+  [[nodiscard]] std::vector<std::size_t> keys_spelt(const std::string& letters, bool has_any_prefix,
+                                                    std::size_t scope) const;
   /// Whether the arm `inner` is `outer`, or lies in it.
   [[nodiscard]] bool lies_in(std::size_t inner, std::size_t outer) const;
   /// The number of "else" and "elif" directives above this line.
