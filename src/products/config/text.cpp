@@ -19,7 +19,7 @@
 namespace flatline::config {
 namespace {
 
-// A mention in the form in which paths_in() lists paths: ".a.b.".
+// A mention in the form in which path_of() writes a path: ".a.b.".
 std::string as_listed(std::string_view path) {
   const bool is_end = path.starts_with('*');
   path.remove_prefix(is_end ? 1 : 0);
@@ -101,7 +101,9 @@ void Text::index() {
       branch_lines_.push_back(word.line);
   }
   std::sort(branch_lines_.begin(), branch_lines_.end());
-  paths_ = paths_in(0);
+  std::set<std::string> paths;
+  for (std::size_t i = 0; i < words_.size(); ++i) paths.insert(path_of(i));
+  for (const std::string& path : paths) paths_ += path;
 }
 
 bool Text::is_code() const {
@@ -135,17 +137,18 @@ std::string Text::path_of(std::size_t word) const {
   return path;
 }
 
-std::string Text::paths_in(std::size_t scope) const {
-  std::set<std::string> paths;
-  for (std::size_t i = scopes_[scope].first; i < scopes_[scope].end; ++i) paths.insert(path_of(i));
-  std::string out;
-  for (const std::string& path : paths) out += path;
-  return out;
-}
-
 bool Text::mentions(std::string_view path, std::size_t scope) const {
   const std::string part = as_listed(path);
-  return paths_.contains(part) && (scope == 0 || paths_in(scope).contains(part));
+  if (scope == 0) return paths_.contains(part);
+  // A part without an inner dot lies within one name, which spares building each word's path.
+  const bool is_one_name = path.size() > 2 && !path.contains('.');
+  const std::string name = is_one_name ? part.substr(1, part.size() - 2) : "";
+  for (std::size_t i = scopes_[scope].first; i < scopes_[scope].end; ++i) {
+    const bool may_have_it = i == scopes_[scope].first || words_[i].scope != words_[i - 1].scope ||
+                             words_[i - 1].is_prose || words_[i].name.contains(name);
+    if (may_have_it && path_of(i).contains(part)) return true;
+  }
+  return false;
 }
 
 std::vector<std::size_t> Text::mentioning(std::string_view path) const {

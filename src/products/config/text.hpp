@@ -125,7 +125,6 @@ class Text {
   [[nodiscard]] bool ends_path(std::string_view name, std::size_t& scope,
                                std::string_view path) const;
   [[nodiscard]] std::string path_of(std::size_t word) const;
-  [[nodiscard]] std::string paths_in(std::size_t scope) const;
 
   std::string file_, content_;
   std::vector<Word> words_;
