@@ -266,7 +266,7 @@ class ProductDetector {
                                      way.guessed != config::Guessed::never;
       if (!is_own_program(way) && !is_other_spelling) continue;
       config::Found found = config::find_settings(*texts, way, form.wanted, names_);
-      if (!is_own_program(way) && !way.each && !found.has_own) continue;
+      if (found.blocks.empty() || (!is_own_program(way) && !way.each && !found.has_own)) continue;
       const bool may_overlap =
           !way.each || !first.way.each ||
           std::ranges::find_first_of(way.under, first.way.under) != way.under.end();

@@ -140,13 +140,8 @@ std::string Text::path_of(std::size_t word) const {
 bool Text::mentions(std::string_view path, std::size_t scope) const {
   const std::string part = as_listed(path);
   if (scope == 0) return paths_.contains(part);
-  // A part without an inner dot lies within one name, which spares building each word's path.
-  const bool is_one_name = path.size() > 2 && !path.contains('.');
-  const std::string name = is_one_name ? part.substr(1, part.size() - 2) : "";
   for (std::size_t i = scopes_[scope].first; i < scopes_[scope].end; ++i) {
-    const bool may_have_it = i == scopes_[scope].first || words_[i].scope != words_[i - 1].scope ||
-                             words_[i - 1].is_prose || words_[i].name.contains(name);
-    if (may_have_it && path_of(i).contains(part)) return true;
+    if (path_of(i).contains(part)) return true;
   }
   return false;
 }
